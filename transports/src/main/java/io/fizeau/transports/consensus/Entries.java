@@ -6,25 +6,34 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The newest entries of a log, in a ring that does not grow. An entry has an index from 1, the ballot in which it was proposed, and
+ * The newest entries of a log, in a ring that grows only through {@link #retain}. An entry has an index from 1, the ballot in which it was proposed, and
  * content: the client (8 bytes), its sequence (8) and the command. An entry without content is a no-op. Used by one thread.
  */
 final class Entries {
     /** Where the command begins. */
     static final int COMMAND = 16;
 
-    private final int mask;
-    private final long[] indexes; // 0: the slot is empty
-    private final long[] ballots;
-    private final long[] heardIn;
-    private final int[] holders;
-    private final int[] lengths;
-    private final UnsafeBuffer[] contents;
+    /** Heap limit of a ring that has grown. */
+    static final long MAX_RETAINED_BYTES = 64L << 20;
+
+    /** Estimated heap usage of a slot without its content. */
+    private static final int SLOT_BYTES = 96;
+
+    private final int capacity;
+    private int mask;
+    private long[] indexes; // 0: the slot is empty
+    private long[] ballots;
+    private long[] heardIn;
+    private int[] holders;
+    private int[] lengths;
+    private UnsafeBuffer[] contents;
+    private long heapBytes;
     private long cutIndex;
     private long cutBallot;
 
     Entries(final int capacity) {
         final int slots = capacity <= 1 ? 1 : Integer.highestOneBit(capacity - 1) << 1;
+        this.capacity = slots;
         this.mask = slots - 1;
         this.indexes = new long[slots];
         this.ballots = new long[slots];
@@ -32,13 +41,55 @@ final class Entries {
         this.holders = new int[slots];
         this.lengths = new int[slots];
         this.contents = new UnsafeBuffer[slots];
+        this.heapBytes = (long) slots * SLOT_BYTES;
         for (int i = 0; i < slots; i++) {
             contents[i] = new UnsafeBuffer(new byte[0]);
         }
     }
 
+    /** Returns the min number of entries that the ring holds. */
     int capacity() {
-        return mask + 1;
+        return capacity;
+    }
+
+    /**
+     * Grows the ring if appending after {@code last} would overwrite {@code first}. Above {@link #MAX_RETAINED_BYTES}, shrinks it instead.
+     * Only a leader may call this, because resizing discards entries after {@code last}.
+     */
+    void retain(final long first, final long last) {
+        if (heapBytes > MAX_RETAINED_BYTES) {
+            shrink(last);
+        } else if (last - first >= mask) {
+            resize(2 * indexes.length, last);
+        }
+    }
+
+    /** Undoes {@link #retain}, keeping the newest entries up to {@code last}. */
+    void shrink(final long last) {
+        if (indexes.length > capacity) {
+            resize(capacity, last);
+        }
+    }
+
+    private void resize(final int slots, final long last) {
+        final Entries resized = new Entries(slots);
+        for (long index = last - slots + 1; index <= last; index++) {
+            if (has(index)) {
+                final int slot = resized.slot(index);
+                resized.contents[slot] = contents[slot(index)];
+                resized.heapBytes += content(index).capacity();
+                resized.room(index, ballot(index), heardIn(index), length(index));
+                resized.holders[slot] = holders[slot(index)];
+            }
+        }
+        mask = resized.mask;
+        indexes = resized.indexes;
+        ballots = resized.ballots;
+        heardIn = resized.heardIn;
+        holders = resized.holders;
+        lengths = resized.lengths;
+        contents = resized.contents;
+        heapBytes = resized.heapBytes;
     }
 
     boolean has(final long index) {
@@ -110,7 +161,9 @@ final class Entries {
         lengths[slot] = length;
         final UnsafeBuffer content = contents[slot];
         if (content.capacity() < length) {
-            content.wrap(new byte[Math.max(length, 2 * content.capacity())]);
+            final int grownBytes = Math.max(length, 2 * content.capacity());
+            heapBytes += grownBytes - content.capacity();
+            content.wrap(new byte[grownBytes]);
         }
         return content;
     }

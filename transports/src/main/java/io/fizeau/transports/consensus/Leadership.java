@@ -11,8 +11,10 @@ final class Leadership {
 
     private static final int MOST_DOUBLINGS = 6;
 
+    /** Windows in flight to one follower. With only one, a lagging follower could not gain on a saturated leader. */
+    private static final int REPLICATION_WINDOWS = 2;
+
     final Peer[] peers;
-    final Snapshot snapshot = new Snapshot();
 
     private final ReplicatedLog log;
     private final GroupSettings settings;
@@ -79,7 +81,7 @@ final class Leadership {
         for (final Peer peer : peers) {
             if (peer.member != log.self) {
                 replicate(peer);
-                heard += log.nowNs - peer.heardNs < settings.timeoutNs() ? 1 : 0;
+                heard += isResponsive(peer) ? 1 : 0;
             }
         }
         if (heard < settings.commitQuorum()) {
@@ -87,7 +89,39 @@ final class Leadership {
         }
     }
 
+    private boolean isResponsive(final Peer peer) {
+        return log.nowNs - peer.heardNs < settings.timeoutNs();
+    }
+
+    /** Cancels all snapshot transfers and frees the entries that were retained for them. */
+    void stepDown() {
+        for (final Peer peer : peers) {
+            peer.snapshot.index = 0;
+        }
+        entries.shrink(log.last);
+    }
+
+    /** Makes room for one more entry, keeping those that follow a snapshot until its receiver has caught up. */
+    void retainEntries() {
+        long first = Long.MAX_VALUE;
+        for (final Peer peer : peers) {
+            final long needed = Math.max(peer.matched, peer.snapshot.index) + 1;
+            if (peer.snapshot.index > 0 && entries.has(needed)) {
+                first = Math.min(first, needed);
+            }
+        }
+        if (first == Long.MAX_VALUE) {
+            entries.shrink(log.last);
+        } else {
+            entries.retain(first, log.last);
+        }
+    }
+
     private void replicate(final Peer peer) {
+        final boolean hasCaughtUp = peer.matched >= Math.max(peer.snapshot.index, log.commit - settings.window());
+        if (hasCaughtUp || !isResponsive(peer)) {
+            peer.snapshot.index = 0;
+        }
         boolean isReady = true;
         if (peer.matched != UNKNOWN) {
             if (peer.next > peer.matched + 1 && log.nowNs - peer.progressNs >= patienceNs(peer)) {
@@ -104,10 +138,10 @@ final class Leadership {
 
     /** {@return false if the transport takes nothing more now} */
     private boolean sendEntries(final Peer peer) {
-        while (peer.next <= Math.min(log.last, peer.matched + settings.window())) {
+        while (peer.next <= Math.min(log.last, peer.matched + (long) REPLICATION_WINDOWS * settings.window())) {
             final long first = peer.next;
             if (!entries.has(first)) {
-                return sendSnapshot(peer);
+                return !isResponsive(peer) || sendSnapshot(peer);
             }
             if (entries.isHeldBy(first, peer.member)) {
                 peer.next++;
@@ -160,11 +194,12 @@ final class Leadership {
         final Packet received = log.received;
         final Peer peer = peers[member];
         final long matched = received.commit();
+        peer.heardNs = log.nowNs;
         if (peer.matched == UNKNOWN || received.number() != peer.incarnation) {
-            // Its log may be shorter than what it had acknowledged before it started again.
+            // After a restart, its log may be shorter or longer than what it had acknowledged.
             peer.incarnation = received.number();
             peer.matched = matched;
-            peer.next = Math.min(peer.next, matched + 1);
+            peer.next = matched + 1;
             for (long index = peer.next; index <= log.last; index++) {
                 entries.release(index, member);
             }
@@ -199,13 +234,11 @@ final class Leadership {
         return Math.min(once << peer.doublings, settings.timeoutNs());
     }
 
-    /** Sends the next piece when the last one has arrived. */
+    /** Sends the next chunk, stop-and-wait. The snapshot does not change during a transfer, however far the log advances. */
     private boolean sendSnapshot(final Peer peer) {
-        if (snapshot.index == 0 || (snapshot.index < log.commit && !entries.has(snapshot.index + 1))) {
+        final Snapshot snapshot = peer.snapshot;
+        if (snapshot.index <= peer.matched) {
             snapshot.take(log);
-        }
-        if (peer.snapshotIndex != snapshot.index) {
-            peer.snapshotIndex = snapshot.index;
             peer.snapshotBytes = 0;
             peer.isPieceUnderWay = false;
         }
@@ -224,13 +257,14 @@ final class Leadership {
     void onReceived(final int member) {
         final Packet received = log.received;
         final Peer peer = peers[member];
-        if (received.last() == peer.snapshotIndex && received.first() <= snapshot.length) {
+        peer.heardNs = log.nowNs;
+        // A duplicate response must not trigger a transmission, or every later chunk would be sent twice.
+        if (received.last() == peer.snapshot.index
+                && received.first() != peer.snapshotBytes
+                && received.first() <= peer.snapshot.length) {
             peer.snapshotBytes = (int) received.first();
             peer.isPieceUnderWay = false;
-        }
-        if (received.commit() >= received.last()) {
-            peer.matched = Math.max(peer.matched, received.commit());
-            peer.next = Math.max(peer.next, peer.matched + 1);
+            peer.doublings = 0;
         }
     }
 
@@ -242,7 +276,9 @@ final class Leadership {
         /** The next entry to send, or for a voter to report. */
         long next;
 
-        long heardNs;
+        /** Time of its last response to this leader. Requests do not count: they prove only one direction of the link. */
+        private long heardNs;
+
         long sentNs;
         private long progressNs;
         private long roundTripNs;
@@ -250,7 +286,9 @@ final class Leadership {
         /** The number that it drew when it started. */
         private long incarnation;
 
-        private long snapshotIndex;
+        /** The snapshot from which it is catching up, if any. */
+        private final Snapshot snapshot = new Snapshot();
+
         private int snapshotBytes;
         private boolean isPieceUnderWay;
         private long pieceNs;

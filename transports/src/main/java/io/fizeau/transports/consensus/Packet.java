@@ -36,7 +36,7 @@ final class Packet {
     static final byte ACK = 4;
     /** Leader to follower that is too far behind. first: where this piece begins; last, stamp: index and ballot; commit: all bytes. */
     static final byte SNAPSHOT = 5;
-    /** The answer. first: so many bytes are there; last: of which index. */
+    /** Response to a chunk. first: bytes received; last: the snapshot's index. A complete snapshot gets an {@link #ACK} instead. */
     static final byte RECEIVED = 6;
 
     /** Member 0 to the leader: a client's command, which is the body. first: the client; last: the sequence. */

@@ -4,7 +4,6 @@ import io.fizeau.core.random.SplitMix64;
 import io.fizeau.transports.consensus.Leadership.Peer;
 import io.fizeau.transports.consensus.Leadership.Snapshot;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -65,9 +64,8 @@ public abstract class ReplicatedLog implements Replica {
     private final Outbox outbox = new Outbox();
     private final Outbox.Door door = this::pass; // made once
     private final Leadership leadership;
-    /** What has come of a snapshot. */
-    private final ExpandableArrayBuffer incoming = new ExpandableArrayBuffer();
-
+    private final Snapshot snapshot = new Snapshot(); // for log compaction
+    private final SnapshotAssembler incoming = new SnapshotAssembler();
     private final long incarnation;
 
     private long random;
@@ -79,8 +77,6 @@ public abstract class ReplicatedLog implements Replica {
     private long asked;
     private int votes;
     private long refused;
-    private long incomingIndex;
-    private long incomingBytes;
 
     ReplicatedLog(final Member member, final long nowNs) {
         this.settings = member.settings();
@@ -140,7 +136,6 @@ public abstract class ReplicatedLog implements Replica {
             return;
         }
         final int from = received.sender();
-        leadership.peers[from].heardNs = nowNs;
         switch (received.type()) {
             case Packet.ASK -> onAsk(from);
             case Packet.VOTE -> onVote(from);
@@ -172,6 +167,7 @@ public abstract class ReplicatedLog implements Replica {
         if (last - commit >= settings.window()) {
             return Proposal.BUSY;
         }
+        leadership.retainEntries();
         last++;
         entries.putCommand(last, ballot, client, sequence, command, offset, length);
         keep(last);
@@ -210,7 +206,6 @@ public abstract class ReplicatedLog implements Replica {
         storage.flush();
         outbox.release(storage, door);
         if (storage.wantsSnapshot() && commit > 0) {
-            final Snapshot snapshot = leadership.snapshot;
             snapshot.take(this);
             storage.snapshot(snapshot.index, snapshot.ballot, last, snapshot.state, snapshot.length);
             noted = snapshot.index;
@@ -235,6 +230,9 @@ public abstract class ReplicatedLog implements Replica {
             vote = NONE;
             storage.promise(ballot, vote);
             matched = commit; // it described the log of another leader
+        }
+        if (role == Role.LEADER) {
+            leadership.stepDown();
         }
         if (role != Role.FOLLOWER) {
             role = Role.FOLLOWER;
@@ -384,7 +382,7 @@ public abstract class ReplicatedLog implements Replica {
         while (received.hasEntry(at)) {
             final int length = received.entryBytes(at);
             if (index > matched
-                    && (index > commit + entries.capacity()
+                    && (index >= commit + entries.capacity()
                             || !accept(index, received.entryBallot(at), at + Packet.ENTRY_HEADER, length))) {
                 break;
             }
@@ -485,32 +483,20 @@ public abstract class ReplicatedLog implements Replica {
         }
         hear(from);
         final long index = received.last();
-        long there = received.commit();
         if (index > commit) {
-            there = receive(index, received.first(), received.length - Packet.BODY);
-            if (there == received.commit()) {
-                sessions.load(incoming, (int) there);
-                install(index, received.stamp());
-                storage.snapshot(index, received.stamp(), last, incoming, (int) there);
-                matched = Math.max(matched, index);
-                advance();
+            final int length = incoming.add(received);
+            if (length < received.commit()) {
+                out.begin(Packet.RECEIVED, self, 0, settings.group(), ballot).with(length, index, 0, 0);
+                promise(from);
+                return;
             }
+            sessions.load(incoming.state(), length);
+            install(index, received.stamp());
+            storage.snapshot(index, received.stamp(), last, incoming.state(), length);
+            matched = Math.max(matched, index);
+            advance();
         }
-        out.begin(Packet.RECEIVED, self, 0, settings.group(), ballot).with(there, index, commit, 0);
-        promise(from);
-    }
-
-    /** {@return how many bytes of the snapshot are there, without a gap} */
-    private long receive(final long index, final long offset, final int bytes) {
-        if (index != incomingIndex) {
-            incomingIndex = index;
-            incomingBytes = 0;
-        }
-        if (offset == incomingBytes) {
-            incoming.putBytes((int) offset, received.bytes, Packet.BODY, bytes);
-            incomingBytes += bytes;
-        }
-        return incomingBytes;
+        acknowledge(from, 1, 0, 0);
     }
 
     /** Writes the state after the last committed entry. {@return its bytes} */

@@ -1,0 +1,28 @@
+package io.fizeau.transports.consensus;
+
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+/** A follower's buffer for the chunks of one snapshot. Not thread-safe. */
+final class SnapshotAssembler {
+    private final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
+    private long index;
+    private int length;
+
+    /** Appends a chunk if it is the next one, and returns the bytes received so far. A chunk of another snapshot resets the buffer. */
+    int add(final Packet chunk) {
+        if (chunk.last() != index) {
+            index = chunk.last();
+            length = 0;
+        }
+        if (chunk.first() == length) {
+            state.putBytes(length, chunk.bytes, Packet.BODY, chunk.length - Packet.BODY);
+            length += chunk.length - Packet.BODY;
+        }
+        return length;
+    }
+
+    DirectBuffer state() {
+        return state;
+    }
+}
