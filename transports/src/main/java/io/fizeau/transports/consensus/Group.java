@@ -261,6 +261,18 @@ final class Group implements Members.Front {
     }
 
     @Override
+    public void onSessionExpired(final long client) {
+        final GroupConnection connection = clients.remove(client);
+        if (connection != null) {
+            clients.put(++connected, connection);
+            if (trace.isPresent()) {
+                trace.get().onSessionRenewed(client, connected);
+            }
+            connection.renewSession(connected);
+        }
+    }
+
+    @Override
     public void onProgress() {
         advance(System.nanoTime());
     }

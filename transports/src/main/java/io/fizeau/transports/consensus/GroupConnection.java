@@ -20,10 +20,10 @@ final class GroupConnection extends LayeredConnection {
 
     private final Group group;
     private final int maxMessageBytes;
-    private final long id;
     private final UnsafeBuffer[] messages = new UnsafeBuffer[MASK + 1];
     private final int[] lengths = new int[MASK + 1];
     private final boolean[] isCommitted = new boolean[MASK + 1];
+    private long id; // of the current session
     private long received;
     private long proposed;
     private long delivered;
@@ -127,15 +127,29 @@ final class GroupConnection extends LayeredConnection {
         }
     }
 
+    /** Continues in a new session. Sequences carry over, so the handler still receives each message exactly once. */
+    void renewSession(final long newId) {
+        id = newId;
+        proposeAnew();
+    }
+
     /** {@return whether the leader has taken everything} */
     boolean propose(final Replica leader) {
-        while (proposed < received
-                && leader.propose(id, proposed, messages[slot(proposed)], 0, lengths[slot(proposed)])
-                        == Replica.Proposal.TAKEN) {
-            proposed++;
+        while (proposed < received && !isOver.get()) {
+            final int slot = slot(proposed);
+            final Replica.Proposal proposal = proposed < delivered || isCommitted[slot]
+                    ? Replica.Proposal.TAKEN
+                    : leader.propose(id, proposed, messages[slot], 0, lengths[slot]);
+            switch (proposal) {
+                case TAKEN -> proposed++;
+                case SESSION_EXPIRED -> group.onSessionExpired(id);
+                default -> {
+                    return false;
+                }
+            }
         }
-        isProposing = proposed < received;
-        return !isProposing;
+        isProposing = false;
+        return true;
     }
 
     void onCommitted(final long sequence) {

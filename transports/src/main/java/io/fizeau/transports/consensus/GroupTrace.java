@@ -55,6 +55,10 @@ final class GroupTrace implements AutoCloseable {
         });
     }
 
+    void onSessionRenewed(final long expiredClient, final long newClient) {
+        clients.put(newClient, client(expiredClient));
+    }
+
     void onAccepted(final long client, final long sequence) {
         final Message message = new Message(client(client), sequence);
         message.client.leader.record(System.nanoTime(), Event.ACCEPTED, sequence, message.copy(0), (int)

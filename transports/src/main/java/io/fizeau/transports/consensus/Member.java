@@ -36,5 +36,12 @@ public record Member(
          * @param length its bytes, from 0 on.
          */
         default void reply(final long client, final long sequence, final DirectBuffer reply, final int length) {}
+
+        /**
+         * Reports that the leader rejected a forwarded or already appended command; see {@link Replica.Proposal#SESSION_EXPIRED}.
+         *
+         * @param client the ID of the expired session.
+         */
+        default void onSessionExpired(final long client) {}
     }
 }

@@ -41,6 +41,8 @@ final class Members implements AutoCloseable {
     private static final int HELLO_BYTES = Long.BYTES;
     private static final int DONE_BYTES = 2 * Long.BYTES;
     private static final int POLL_LIMIT = 64;
+    /** Replaces the sequence in the leader's response if the session has expired. */
+    private static final long SESSION_EXPIRED = -1;
 
     private final GroupSettings settings;
     private final Node below;
@@ -70,6 +72,9 @@ final class Members implements AutoCloseable {
     interface Front {
         /** A command is committed, so its client may be answered. */
         void onCommitted(long client, long sequence);
+
+        /** Reports that the leader rejected a command because its session has expired. */
+        default void onSessionExpired(final long client) {}
 
         /** A message of another member may have led to something. */
         void onProgress();
@@ -136,6 +141,14 @@ final class Members implements AutoCloseable {
         }
         front.onCommitted(client, sequence);
         return 0;
+    }
+
+    private void onResponse(final long client, final long sequence) {
+        if (sequence == SESSION_EXPIRED) {
+            front.onSessionExpired(client);
+        } else {
+            front.onCommitted(client, sequence);
+        }
     }
 
     /** Tells a member where it finds one before it. */
@@ -390,7 +403,7 @@ final class Members implements AutoCloseable {
                 if (length == HELLO_BYTES) {
                     onHello(connection, buffer.getLong(offset));
                 } else if (length == DONE_BYTES) {
-                    front.onCommitted(buffer.getLong(offset), buffer.getLong(offset + Long.BYTES));
+                    onResponse(buffer.getLong(offset), buffer.getLong(offset + Long.BYTES));
                 } else if (stands(self)) {
                     return Delivery.RETRY;
                 } else {
@@ -449,8 +462,20 @@ final class Members implements AutoCloseable {
 
         @Override
         public void reply(final long client, final long sequence, final DirectBuffer reply, final int length) {
+            respond(client, sequence);
+        }
+
+        @Override
+        public void onSessionExpired(final long client) {
+            respond(client, SESSION_EXPIRED);
+        }
+
+        private void respond(final long client, final long sequence) {
             if (front instanceof Elsewhere elsewhere) {
                 elsewhere.tell(self, client, sequence);
+            } else {
+                // A command that arrived inside a snapshot was never executed in this process.
+                onResponse(client, sequence);
             }
         }
     }

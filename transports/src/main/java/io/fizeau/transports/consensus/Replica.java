@@ -14,6 +14,8 @@ public interface Replica {
         BUSY,
         /** The client has sent so many later ones that nobody knows whether this one was executed. */
         TOO_OLD,
+        /** The client's session has expired, so the command may or may not have been executed. Continue with a new client ID. */
+        SESSION_EXPIRED,
         /** It does not fit into a message. */
         TOO_LONG
     }
@@ -30,7 +32,7 @@ public interface Replica {
     /**
      * A client's command. The leader replies when it is committed and executed.
      *
-     * @param client who sent it.
+     * @param client the ID of the client's session. Assign IDs in ascending order: an unknown ID below an expired one counts as expired.
      * @param sequence which of the client's commands it is, from 0. Sent again, it has the same number.
      * @param command holds it, and may be used again after the call.
      * @param offset where it begins.

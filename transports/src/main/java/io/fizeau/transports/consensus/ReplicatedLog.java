@@ -161,6 +161,9 @@ public abstract class ReplicatedLog implements Replica {
             reply(client, sequence);
             return Proposal.TAKEN;
         }
+        if (sessions.isExpired(client)) {
+            return Proposal.SESSION_EXPIRED;
+        }
         if (sessions.isTooOld(client, sequence)) {
             return Proposal.TOO_OLD;
         }
@@ -179,6 +182,9 @@ public abstract class ReplicatedLog implements Replica {
         final Proposal taken =
                 propose(received.first(), received.last(), received.bytes, Packet.BODY, received.length - Packet.BODY);
         assert taken != Proposal.TOO_LONG;
+        if (taken == Proposal.SESSION_EXPIRED) {
+            output.onSessionExpired(received.first());
+        }
     }
 
     @Override
@@ -445,6 +451,8 @@ public abstract class ReplicatedLog implements Replica {
                 if (sessions.execute(client, sequence, content, Entries.COMMAND, length - Entries.COMMAND)
                         && role == Role.LEADER) {
                     reply(client, sequence);
+                } else if (role == Role.LEADER && sessions.isExpired(client)) {
+                    output.onSessionExpired(client);
                 }
             }
         }

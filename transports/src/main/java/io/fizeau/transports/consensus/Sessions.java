@@ -25,6 +25,9 @@ final class Sessions {
 
     private final ExpandableArrayBuffer reply = new ExpandableArrayBuffer();
 
+    /** Client IDs ascend, so one watermark identifies all expired sessions in constant space. */
+    private long maxExpiredClient = Long.MIN_VALUE;
+
     Sessions(final StateMachine machine) {
         this.machine = machine;
     }
@@ -41,6 +44,11 @@ final class Sessions {
         return session != null && sequence <= session.highest - WINDOW;
     }
 
+    /** Returns whether the client's session may have been evicted, so that a retry cannot be distinguished from a new command. */
+    boolean isExpired(final long client) {
+        return client <= maxExpiredClient && !sessions.containsKey(client);
+    }
+
     /**
      * Executes a command, unless that was done before.
      *
@@ -48,7 +56,7 @@ final class Sessions {
      */
     boolean execute(
             final long client, final long sequence, final DirectBuffer command, final int offset, final int length) {
-        if (isTooOld(client, sequence)) {
+        if (isExpired(client) || isTooOld(client, sequence)) {
             return false;
         }
         if (!isExecuted(client, sequence)) {
@@ -90,13 +98,15 @@ final class Sessions {
     private Session forgetOldest() {
         final Session oldest = order.later;
         sessions.remove(oldest.client);
+        maxExpiredClient = Math.max(maxExpiredClient, oldest.client);
         return oldest;
     }
 
     /** {@return the bytes of sessions and state machine} */
     int save(final MutableDirectBuffer to) {
-        int at = Integer.BYTES;
+        int at = Integer.BYTES + Long.BYTES;
         to.putInt(0, sessions.size());
+        to.putLong(Integer.BYTES, maxExpiredClient);
         for (Session session = order.later; session != order; session = session.later) {
             to.putLong(at, session.client);
             at = session.save(to, at + Long.BYTES);
@@ -108,7 +118,8 @@ final class Sessions {
         sessions.clear();
         order.later = order;
         order.earlier = order;
-        int at = Integer.BYTES;
+        maxExpiredClient = from.getLong(Integer.BYTES);
+        int at = Integer.BYTES + Long.BYTES;
         for (int i = from.getInt(0); i > 0; i--) {
             final Session session = session(from.getLong(at));
             session.moveBefore(order);
