@@ -13,6 +13,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.link.LinkClient;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -23,6 +24,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
@@ -51,6 +53,9 @@ final class Group implements Members.Front {
     final boolean isThreaded; // the transport calls by threads of its own, which may be kept waiting
     private final Members members;
     final Optional<GroupTrace> trace;
+    /** Distinguishes this cluster's logs from those of any other. */
+    private final long clusterId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+
     private final RemoteLeader remote = new RemoteLeader();
     private final List<MemberProcess> processes = new ArrayList<>();
     private Path logs = Path.of(""); // of the processes
@@ -133,23 +138,28 @@ final class Group implements Members.Front {
         final boolean isInFile = options.get(ReplicationLayer.STORAGE) == ReplicationLayer.Storage.FILE;
         final int host = layer.isOwnProtocol() ? self % (farHosts + 1) : 0;
         if (self > 0 && (ReplicationLayer.isEachInAProcess(options) || host > 0)) {
-            final Path log = isInFile ? logs().resolve("member-" + self + ".log") : Path.of("");
+            final Path log = isInFile ? logFile(self) : Path.of("");
             final MemberProcess process = MemberProcess.start(
-                    context.spec(), self, log, host == 0 ? MemberProcess.HERE : host + 1, own, before);
+                    context.spec(), clusterId, self, log, host == 0 ? MemberProcess.HERE : host + 1, own, before);
             processes.add(process);
             return process.address();
         }
         for (int other = 0; other < self; other++) {
             members.introduce(self, other, before.get(other));
         }
-        final LogStorage storage = isInFile ? FileStorage.temporary(settings.group(), self) : LogStorage.MEMORY;
+        final LogStorage storage = isInFile ? FileStorage.temporary(clusterId, self) : LogStorage.MEMORY;
         return members.start(layer, self, storage, own);
+    }
+
+    private Path logFile(final int self) {
+        return logs().resolve("member-" + self + ".log");
     }
 
     private Path logs() {
         if (logs.toString().isEmpty()) {
             try {
                 logs = Files.createTempDirectory("fizeau-logs-");
+                FileStorage.fsyncParent(logs);
             } catch (final IOException e) {
                 throw TransportException.badRequest("no room for the logs of the members: " + e.getMessage(), e);
             }
@@ -355,11 +365,13 @@ final class Group implements Members.Front {
         trace.ifPresent(GroupTrace::close);
         processes.forEach(MemberProcess::close);
         if (!logs.toString().isEmpty()) {
-            try (var files = Files.list(logs)) {
-                for (final Path file : files.toList()) {
-                    Files.delete(file);
+            try {
+                for (int self = 1; self < settings.members(); self++) {
+                    FileStorage.delete(logFile(self), clusterId, self);
                 }
-                Files.delete(logs);
+                Files.deleteIfExists(logs);
+            } catch (final DirectoryNotEmptyException e) {
+                // It holds files that this cluster did not create.
             } catch (final IOException e) {
                 onError(e);
             }

@@ -36,6 +36,10 @@ public final class MemberProcess implements AutoCloseable {
 
     private static final String IN_MEMORY = "-";
     private static final String LISTENING = "listening ";
+    /** Only the first start creates the log. On a restart, a missing log means that the node has lost its votes. */
+    private static final String FIRST_START = "first-start";
+
+    private static final String RESTART = "restart";
     private static final long END_MS = 2_000;
     private static final int MOST_STARTS = 3;
 
@@ -57,6 +61,7 @@ public final class MemberProcess implements AutoCloseable {
      * Starts a member, and waits until it listens.
      *
      * @param spec the transport with the group's layer, as the process that serves clients has it.
+     * @param clusterId identifies the cluster in the log's header.
      * @param self the member's number.
      * @param log the file with its log, or an empty path if it keeps it in memory.
      * @param host the place of its host among those of the link, or {@link #HERE}.
@@ -67,6 +72,7 @@ public final class MemberProcess implements AutoCloseable {
      */
     static MemberProcess start(
             final String spec,
+            final long clusterId,
             final int self,
             final Path log,
             final int host,
@@ -87,6 +93,7 @@ public final class MemberProcess implements AutoCloseable {
                 log.toString().isEmpty() ? IN_MEMORY : log.toString(),
                 address.text()));
         final int own = arguments.size() - 1;
+        arguments.addAll(List.of(FIRST_START, Long.toString(clusterId)));
         before.forEach(other -> arguments.add(other.text()));
         return new MemberProcess(arguments, own, host);
     }
@@ -161,11 +168,13 @@ public final class MemberProcess implements AutoCloseable {
                             + " has ended and stays away, for it has forgotten its promises: storage=file keeps them");
         }
         arguments.set(own, address.text());
+        arguments.set(own + 1, RESTART);
         for (int failed = 0; hasEnded(); ) {
             process = start();
             try {
                 address = awaitAddress();
             } catch (final TransportException e) {
+                close(); // its output ends before it exits, and it must not count as started
                 failed++; // it may have been killed again
                 if (failed == MOST_STARTS) {
                     throw e;
@@ -190,7 +199,8 @@ public final class MemberProcess implements AutoCloseable {
     /**
      * Runs a member until standard input ends.
      *
-     * @param args the spec, the member's number, its log, its address, and those of the members before it.
+     * @param args the spec, the member's number, its log, its address, whether this is its first start, the cluster ID, and the
+     *     addresses of the nodes before it.
      */
     public static void main(final String[] args) throws IOException {
         final PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
@@ -198,6 +208,13 @@ public final class MemberProcess implements AutoCloseable {
         final Thread parent = new Thread(MemberProcess::endWithParent, "fizeau-parent");
         parent.setDaemon(true);
         parent.start();
+        final LogStorage storage;
+        try {
+            storage = openStorage(args[2], args[4].equals(FIRST_START), Long.parseLong(args[5]), self);
+        } catch (final TransportException e) {
+            out.println(e.getMessage()); // the parent reports the last line
+            return;
+        }
         final NodeContext context = NodeContext.named("member-" + self, error -> System.err.println(error));
         try (Node node = Transports.installed().resolve(innermost(args[0])).open(context)) {
             if (!(node instanceof ReplicatedNode group)) {
@@ -206,15 +223,24 @@ public final class MemberProcess implements AutoCloseable {
             out.println(LISTENING
                     + group.join(
                                     self,
-                                    args[2].equals(IN_MEMORY) ? Path.of("") : Path.of(args[2]),
+                                    storage,
                                     Address.parse(args[3]),
-                                    Stream.of(args).skip(4).map(Address::parse).toList())
+                                    Stream.of(args).skip(6).map(Address::parse).toList())
                             .text());
             final IdleStrategy idle = Idle.BACKOFF.newStrategy();
             while (!Thread.currentThread().isInterrupted()) {
                 idle.idle(node.poll(POLL_LIMIT));
             }
         }
+    }
+
+    private static LogStorage openStorage(
+            final String log, final boolean isFirstStart, final long clusterId, final int self) {
+        if (log.equals(IN_MEMORY)) {
+            return LogStorage.MEMORY;
+        }
+        final Path file = Path.of(log);
+        return isFirstStart ? FileStorage.create(file, clusterId, self) : FileStorage.open(file, clusterId, self);
     }
 
     /** The layers around the group are the clients' affair. */

@@ -9,7 +9,6 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -65,19 +64,17 @@ final class ReplicatedNode implements Node {
     /**
      * Runs one member of a group whose clients are connected elsewhere.
      *
-     * @param log the file with its log, or an empty path if it keeps it in memory.
+     * @param storage its log, which this node closes.
      * @param own where it listens.
      * @param before where it finds each member before it.
      * @return where the others find it.
      */
-    Address join(final int self, final Path log, final Address own, final List<Address> before) {
+    Address join(final int self, final LogStorage storage, final Address own, final List<Address> before) {
         final Members members = new Members(group, promised, below, context, null);
         for (int other = 0; other < self; other++) {
             members.introduce(self, other, before.get(other));
         }
         joined = members;
-        final LogStorage storage =
-                log.toString().isEmpty() ? LogStorage.MEMORY : FileStorage.open(log, group.group(), self);
         return members.start(layer, self, storage, own);
     }
 

@@ -8,16 +8,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FileStorageTest {
     @TempDir
@@ -28,7 +28,7 @@ class FileStorageTest {
     @BeforeEach
     void write() {
         file = folder.resolve("member.log");
-        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+        try (FileStorage storage = FileStorage.create(file, 7, 1)) {
             storage.promise(3, 2);
             storage.entry(1, 3, text("one"), 3);
             storage.entry(2, 3, text("two"), 3);
@@ -74,12 +74,59 @@ class FileStorageTest {
     }
 
     @Test
-    void shouldDropWhatACrashHasCutOff() throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        Files.write(file, java.util.Arrays.copyOf(bytes, bytes.length - 2));
+    void shouldRecoverFromATailThatIsTornAtAnyByte() throws IOException {
+        int durableBytes = (int) Files.size(file);
+        byte[] bytes = withUnsyncedEntries("three");
 
-        assertThat(recovered()).containsExactly("promise 3 2", "1 3 one");
-        assertThat(recovered()).containsExactly("promise 3 2", "1 3 one");
+        for (int length = durableBytes; length < bytes.length; length++) {
+            for (int zeros : new int[] {0, bytes.length - length, 4_096}) {
+                Files.write(file, Arrays.copyOf(Arrays.copyOf(bytes, length), length + zeros));
+
+                assertThat(recovered()).containsExactly("promise 3 2", "1 3 one", "2 3 two");
+                assertThat(file).hasSize(durableBytes);
+            }
+        }
+    }
+
+    @Test
+    void shouldAppendAfterATornTailWithAHole() throws IOException {
+        int durableBytes = (int) Files.size(file);
+        byte[] bytes = withUnsyncedEntries("three", "four");
+        Arrays.fill(bytes, durableBytes, durableBytes + 8, (byte) 0);
+        Files.write(file, bytes);
+
+        append("again");
+
+        assertThat(recovered()).containsExactly("promise 3 2", "1 3 one", "2 3 two", "3 3 again");
+    }
+
+    /** The node may have acknowledged these records, or will do so after its restart. */
+    @Test
+    void shouldKeepAndProtectCompleteRecordsAfterTheDurableLength() throws IOException {
+        byte[] bytes = withUnsyncedEntries("three");
+        Files.write(file, bytes);
+
+        assertThat(recovered()).endsWith("3 3 three");
+        assertRejected(Arrays.copyOf(Files.readAllBytes(file), bytes.length - 1));
+    }
+
+    /** Returns the file's content between the write of these entries and its fsync. */
+    private byte[] withUnsyncedEntries(String... contents) throws IOException {
+        byte[] before = Files.readAllBytes(file);
+        append(contents);
+        byte[] after = Files.readAllBytes(file);
+        System.arraycopy(before, 0, after, 0, before.length);
+        return after;
+    }
+
+    private void append(String... contents) {
+        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+            storage.recover(LogStorage.MEMORY);
+            for (int i = 0; i < contents.length; i++) {
+                storage.entry(3L + i, 3, text(contents[i]), contents[i].length());
+            }
+            storage.flush();
+        }
     }
 
     @Test
@@ -97,25 +144,113 @@ class FileStorageTest {
                 .containsExactly("snapshot 1 3 state", "promise 3 2", "2 3 two", "3 4 three", "committed 2");
     }
 
-    /** In the length, the header, and the content of the first note but one. */
-    @ParameterizedTest
-    @ValueSource(ints = {24, 27, 40, 56, 90})
-    void shouldStayAwayWithADamagedLog(int place) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[place] ^= (byte) 0x80;
-        Files.write(file, bytes, StandardOpenOption.TRUNCATE_EXISTING);
+    @Test
+    void shouldRejectABitFlipZerosOrTruncationAtAnyFsyncedByte() throws IOException {
+        byte[] intact = Files.readAllBytes(file);
+        for (int offset = 0; offset < intact.length; offset++) {
+            byte[] flipped = intact.clone();
+            flipped[offset] ^= (byte) 0x80;
+            assertRejected(flipped);
 
-        assertThatThrownBy(this::recovered)
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining("is damaged")
-                .hasMessageContaining("must stay away");
+            byte[] zeroed = intact.clone();
+            Arrays.fill(zeroed, offset, Math.min(offset + 32, intact.length), (byte) 0);
+            assertRejected(zeroed);
+
+            byte[] truncated = Arrays.copyOf(intact, offset);
+            assertRejected(truncated);
+            assertRejected(Arrays.copyOf(truncated, intact.length));
+        }
     }
 
     @Test
-    void shouldRefuseTheLogOfAnother() throws IOException {
-        assertThatThrownBy(() -> FileStorage.open(file, 7, 2)).hasMessageContaining("belongs to member 1 of group 7");
+    void shouldRejectAValidRecordAtAnotherOffset() throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int recordBytes = LogFile.RECORD_HEADER_BYTES + 3;
+        System.arraycopy(bytes, bytes.length - 2 * recordBytes, bytes, bytes.length - recordBytes, recordBytes);
 
-        Files.writeString(file, "something else, which is long enough");
-        assertThatThrownBy(() -> FileStorage.open(file, 7, 1)).hasMessageContaining("no log of a member");
+        assertRejected(bytes);
+    }
+
+    private void assertRejected(byte[] bytes) throws IOException {
+        Files.write(file, bytes);
+        assertThatThrownBy(this::recovered)
+                .isInstanceOf(TransportException.class)
+                .hasMessageContainingAll("corrupt", "must not vote");
+        assertThat(file).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void shouldRejectAForeignOrMissingLog() throws IOException {
+        assertThatThrownBy(() -> FileStorage.open(file, 7, 2)).hasMessageContaining("belongs to node 1 of cluster 7");
+        assertThatThrownBy(() -> FileStorage.open(file, 8, 1)).hasMessageContaining("belongs to node 1 of cluster 7");
+
+        Files.delete(file);
+        assertThatThrownBy(this::recovered).hasMessageContaining("missing");
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void shouldNotCompactALogThatWasCorruptedWhileOpen() throws IOException {
+        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+            Files.write(file, Arrays.copyOf(Files.readAllBytes(file), LogFile.FILE_HEADER_BYTES));
+
+            assertThatThrownBy(() -> storage.snapshot(1, 3, 2, text("state"), 5))
+                    .hasMessageContaining("corrupt");
+            assertThatThrownBy(() -> storage.promise(4, 0)).hasMessageContaining("corrupt");
+        }
+        FileStorage.delete(file, 7, 1);
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldNeitherOverwriteNorDeleteForeignFiles() throws IOException {
+        Path sibling = Files.writeString(folder.resolve("member.log.new"), "user data");
+        try (FileStorage storage = FileStorage.open(file, 7, 1)) {
+            storage.snapshot(1, 3, 2, text("state"), 5);
+            Files.delete(file);
+            Files.writeString(file, "user data");
+
+            assertThatThrownBy(() -> storage.snapshot(2, 3, 2, text("state"), 5))
+                    .hasMessageContaining("not a log");
+        }
+        assertThatThrownBy(() -> FileStorage.create(file, 7, 1)).hasMessageContaining("already exists");
+        FileStorage.delete(file, 7, 1);
+
+        assertThat(file).hasContent("user data");
+        assertThat(sibling).hasContent("user data");
+    }
+
+    @Test
+    void shouldCompactATemporaryLog() {
+        List<Long> indexes = new ArrayList<>();
+        try (FileStorage storage = FileStorage.temporary(7, 1)) {
+            storage.entry(1, 3, text("one"), 3);
+            storage.entry(2, 3, text("two"), 3);
+            storage.snapshot(1, 3, 2, text("x".repeat(100_000)), 100_000);
+            storage.recover(new LogStorage() {
+                @Override
+                public void entry(long index, long ballot, DirectBuffer content, int length) {
+                    indexes.add(index);
+                }
+            });
+        }
+
+        assertThat(indexes).containsExactly(2L);
+    }
+
+    @Test
+    void shouldFsyncTheDirectoryAfterCreatingALog() throws IOException {
+        Path created = folder.resolve("created.log");
+        Path dump = folder.resolve("fsync.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            FileStorage.create(created, 7, 1).close();
+            recording.stop();
+            recording.dump(dump);
+        }
+
+        assertThat(RecordingFile.readAllEvents(dump).stream().map(event -> event.getString("path")))
+                .containsSubsequence(created.toString(), folder.toString());
     }
 }

@@ -2,6 +2,7 @@ package io.fizeau.transports.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Connection;
@@ -11,9 +12,13 @@ import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.consensus.MemberFault.Kind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -23,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups whose members fail while a client sends: each message arrives once, in order, and a majority keeps it. */
 @Timeout(120)
@@ -107,6 +113,93 @@ class GroupFailuresIT {
         }
     }
 
+    @Test
+    void shouldExcludeANodeWhoseLogIsCorrupt() throws IOException {
+        final Path log;
+        try (Traffic traffic = new Traffic("tcp-nio+raft?members=process&storage=file")) {
+            log = traffic.lastProcess().log();
+            for (int batch = 0; batch < 3; batch++) { // until the first record is certainly fsynced
+                final long sizeBytes = Files.size(log);
+                while (Files.size(log) == sizeBytes) {
+                    traffic.step();
+                }
+            }
+            try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+                channel.write(ByteBuffer.allocate(32), LogFile.FILE_HEADER_BYTES);
+            }
+
+            assertExcludedAfterRestart(traffic, "corrupt");
+        }
+        assertThat(log.getParent()).doesNotExist();
+    }
+
+    @Test
+    void shouldExcludeANodeWhoseLogIsMissing() throws IOException {
+        try (Traffic traffic = new Traffic("tcp-nio+multi-paxos?members=process&storage=file")) {
+            Files.delete(traffic.lastProcess().log());
+
+            assertExcludedAfterRestart(traffic, "missing");
+        }
+    }
+
+    @Test
+    void shouldExcludeANodeWithTheLogOfAnotherClusterAndKeepThatLog() throws IOException {
+        final String spec = "tcp-nio+raft?members=process&storage=file";
+        final Path log;
+        try (Traffic traffic = new Traffic(spec)) {
+            traffic.runUntilDelivered(10);
+            log = traffic.lastProcess().log();
+            try (Traffic other = new Traffic(spec)) {
+                Files.copy(other.lastProcess().log(), log, StandardCopyOption.REPLACE_EXISTING);
+            }
+
+            assertExcludedAfterRestart(traffic, "belongs to node 2 of cluster");
+        }
+        assertThat(log).exists();
+        Files.delete(log);
+        Files.delete(log.getParent());
+    }
+
+    private static void assertExcludedAfterRestart(final Traffic traffic, final String reason) {
+        traffic.lastProcess().kill();
+        while (traffic.errors.isEmpty()) {
+            traffic.runUntilDelivered(traffic.delivered + 1);
+        }
+        traffic.runUntilDelivered(traffic.delivered + 20);
+
+        assertThat(traffic.errors.remove()).hasMessageContainingAll("node 2", reason, "must not vote");
+        assertThat(traffic.lastProcess().hasEnded()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3", "process"})
+    void shouldDeliverExactlyOnceAfterTheSessionOfAConnectionExpires(final String nodes) {
+        try (Traffic traffic = new Traffic("tcp-nio+raft?timeout=100ms&members=" + nodes)) {
+            traffic.runUntilDelivered(10);
+            traffic.drain();
+            final Connection idle = traffic.client;
+            for (int i = 0; i < Sessions.MOST_CLIENTS; i++) {
+                traffic.client = traffic.connect();
+                while (traffic.sent == traffic.delivered) {
+                    traffic.step();
+                }
+                traffic.drain();
+                traffic.client.close();
+            }
+            // With processes, the rejection then comes from a remote leader.
+            final MemberFault fault = MemberFault.begin(Kind.LEADER_CUT_OFF, Duration.ofMillis(400));
+            while (System.nanoTime() - fault.time().endsNs() < 0) {
+                traffic.poll();
+            }
+
+            traffic.client = idle;
+            traffic.runUntilDelivered(traffic.delivered + 20);
+            traffic.drain();
+
+            assertThat(traffic.delivered).isEqualTo(traffic.sent);
+        }
+    }
+
     private static String contentOf(final Path log) throws IOException {
         return Files.readString(log, StandardCharsets.ISO_8859_1);
     }
@@ -115,8 +208,9 @@ class GroupFailuresIT {
     private static final class Traffic implements AutoCloseable {
         private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
         private final ReplicatedNode server;
-        private final Connection client;
+        private final Address address;
         private final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
+        private Connection client;
         private int sent;
         private int delivered;
         private long longestPauseNs;
@@ -130,8 +224,23 @@ class GroupFailuresIT {
                 delivered++;
                 return Delivery.CONSUMED;
             });
+            address = listener.address();
+            client = connect();
+        }
+
+        Connection connect() {
             final ConnectionHandler none = (connection, buffer, offset, length) -> Delivery.CONSUMED;
-            client = server.connect(listener.address(), none);
+            return server.connect(address, none);
+        }
+
+        MemberProcess lastProcess() {
+            return server.groups().get(0).processes().get(1);
+        }
+
+        void drain() {
+            while (delivered < sent) {
+                poll();
+            }
         }
 
         void runUntilDelivered(final int count) {
@@ -155,6 +264,13 @@ class GroupFailuresIT {
                 if (client.send(message, 0, length) == SendStatus.ACCEPTED) {
                     sent++;
                 }
+            }
+            poll();
+        }
+
+        private void poll() {
+            if (Thread.interrupted()) {
+                throw new AssertionError("timed out after " + delivered + " of " + sent + " messages");
             }
             server.poll(WINDOW);
         }

@@ -1,0 +1,183 @@
+package io.fizeau.transports.consensus;
+
+import io.fizeau.core.random.SplitMix64;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.zip.CRC32C;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * An append-only file of checksummed records. Not thread-safe.
+ *
+ * <p>The file header holds the <em>durable length</em>, which is updated after each fsync. An invalid or missing record before that offset is
+ * corruption. An invalid record after it is a torn tail. See {@code docs/consensus.md} for the limits.
+ */
+final class LogFile implements Closeable {
+    /** Magic, cluster ID, node, salt, durable length, CRC-32C. Fits into one sector, so that an update is atomic. */
+    static final int FILE_HEADER_BYTES = 40;
+
+    /** Length, CRC-32C of the content, index, ballot, type, CRC-32C of the header. */
+    static final int RECORD_HEADER_BYTES = 32;
+
+    private static final long MAGIC = 0x465a_4541_554c_4f47L; // FZEAULOG
+    private static final int FILE_HEADER_CRC = FILE_HEADER_BYTES - Integer.BYTES;
+    private static final int CONTENT_CRC = 4;
+    private static final int INDEX = 8;
+    private static final int BALLOT = 16;
+    private static final int TYPE = 24;
+    private static final int HEADER_CRC = 28;
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final FileChannel channel;
+    private final long clusterId;
+    private final int node;
+    private final CRC32C crc = new CRC32C();
+    private final ByteBuffer fileHeader = ByteBuffer.allocateDirect(FILE_HEADER_BYTES);
+    private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    private final UnsafeBuffer view = new UnsafeBuffer(buffer);
+    private long salt = ThreadLocalRandom.current().nextLong();
+    private long writtenBytes = FILE_HEADER_BYTES;
+    private long durableBytes = FILE_HEADER_BYTES;
+
+    /** A consumer of valid records. */
+    interface RecordHandler {
+        void onRecord(int type, long index, long ballot, DirectBuffer content) throws IOException;
+    }
+
+    /** Takes ownership of the channel. Call {@link #writeHeader} for a new file, or {@link #readHeader} for an existing one. */
+    LogFile(final FileChannel channel, final long clusterId, final int node) {
+        this.channel = channel;
+        this.clusterId = clusterId;
+        this.node = node;
+    }
+
+    void writeHeader() throws IOException {
+        fileHeader.clear().putLong(MAGIC).putLong(clusterId).putInt(node);
+        fileHeader.putLong(salt).putLong(durableBytes);
+        write(fileHeader.putInt(checksum(fileHeader, 0, FILE_HEADER_CRC)).flip(), 0);
+    }
+
+    /** Reads the header, and throws if it is corrupt or belongs to another node. */
+    void readHeader() throws IOException {
+        final ByteBuffer header = read(0, FILE_HEADER_BYTES);
+        if (header.remaining() < FILE_HEADER_BYTES
+                || header.getLong() != MAGIC
+                || header.getInt(FILE_HEADER_CRC) != checksum(header, 0, FILE_HEADER_CRC)) {
+            throw new IOException("its header is corrupt, or it is not a log");
+        }
+        final long foundClusterId = header.getLong();
+        final int foundNode = header.getInt();
+        if (foundClusterId != clusterId || foundNode != node) {
+            throw new IOException("it belongs to node " + foundNode + " of cluster " + foundClusterId + ", not to node "
+                    + node + " of cluster " + clusterId);
+        }
+        salt = header.getLong();
+        durableBytes = header.getLong();
+    }
+
+    /** Verifies all records and truncates a torn tail. Leaves a corrupt file unchanged. */
+    void repair() throws IOException {
+        writtenBytes = forEach((type, index, ballot, content) -> {});
+        channel.truncate(writtenBytes);
+        fsync(); // a killed process may have left complete records only in the page cache
+    }
+
+    void append(final int type, final long index, final long ballot, final DirectBuffer content, final int length)
+            throws IOException {
+        final int bytes = RECORD_HEADER_BYTES + length;
+        if (bytes > buffer.remaining()) {
+            writeBuffer();
+            if (bytes > buffer.capacity()) {
+                buffer = ByteBuffer.allocateDirect(bytes);
+                view.wrap(buffer);
+            }
+        }
+        final int at = buffer.position();
+        view.putBytes(at + RECORD_HEADER_BYTES, content, 0, length);
+        view.putInt(at, length);
+        view.putInt(at + CONTENT_CRC, checksum(buffer, at + RECORD_HEADER_BYTES, length));
+        view.putLong(at + INDEX, index);
+        view.putLong(at + BALLOT, ballot);
+        view.putInt(at + TYPE, type);
+        view.putInt(at + HEADER_CRC, headerChecksum(buffer, at, writtenBytes + at));
+        buffer.position(at + bytes);
+    }
+
+    /** Blocks until all records are durable. The header is written afterwards, so that it never covers a torn record. */
+    void fsync() throws IOException {
+        writeBuffer();
+        channel.force(false);
+        durableBytes = writtenBytes;
+        writeHeader();
+    }
+
+    /** Reads all records and returns the offset after the last one. Throws if a durable record is invalid or missing. */
+    long forEach(final RecordHandler handler) throws IOException {
+        final long fileBytes = channel.size();
+        long offset = FILE_HEADER_BYTES;
+        while (offset + RECORD_HEADER_BYTES <= fileBytes) {
+            final ByteBuffer header = read(offset, RECORD_HEADER_BYTES);
+            final UnsafeBuffer fields = new UnsafeBuffer(header);
+            final int length = fields.getInt(0);
+            final long end = offset + RECORD_HEADER_BYTES + length;
+            if (fields.getInt(HEADER_CRC) != headerChecksum(header, 0, offset) || length < 0 || end > fileBytes) {
+                break;
+            }
+            final ByteBuffer content = read(offset + RECORD_HEADER_BYTES, length);
+            if (fields.getInt(CONTENT_CRC) != checksum(content, 0, length)) {
+                break;
+            }
+            handler.onRecord(
+                    fields.getInt(TYPE), fields.getLong(INDEX), fields.getLong(BALLOT), new UnsafeBuffer(content));
+            offset = end;
+        }
+        if (offset < durableBytes) {
+            throw new IOException(
+                    "it is corrupt or truncated at byte " + offset + " of " + durableBytes + " fsynced bytes");
+        }
+        return offset;
+    }
+
+    /** Includes the salt and the offset, so that a valid record from another file or position is rejected. */
+    private int headerChecksum(final ByteBuffer bytes, final int at, final long fileOffset) {
+        return checksum(bytes, at, HEADER_CRC) ^ (int) SplitMix64.mix(salt + fileOffset);
+    }
+
+    private int checksum(final ByteBuffer bytes, final int at, final int length) {
+        final int position = bytes.position();
+        final int limit = bytes.limit();
+        crc.reset();
+        crc.update(bytes.limit(at + length).position(at));
+        bytes.limit(limit).position(position);
+        return (int) crc.getValue();
+    }
+
+    private void writeBuffer() throws IOException {
+        write(buffer.flip(), writtenBytes);
+        writtenBytes += buffer.limit();
+        buffer.clear();
+    }
+
+    private void write(final ByteBuffer bytes, final long offset) throws IOException {
+        while (bytes.hasRemaining()) {
+            channel.write(bytes, offset + bytes.position());
+        }
+    }
+
+    private ByteBuffer read(final long offset, final int length) throws IOException {
+        final ByteBuffer bytes = ByteBuffer.allocate(length);
+        while (bytes.hasRemaining() && channel.read(bytes, offset + bytes.position()) >= 0) {
+            // Continues after a short read.
+        }
+        return bytes.flip();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}
