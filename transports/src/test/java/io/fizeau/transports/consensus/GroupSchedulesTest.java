@@ -66,9 +66,16 @@ class GroupSchedulesTest {
     static Stream<Mistake> mistakes() {
         return Stream.of(
                 mistake(
+                        "the next index stays behind the match index of a restarted follower",
+                        Protocol.RAFT,
+                        11,
+                        "Leadership",
+                        "peer.next = matched + 1;",
+                        "peer.next = Math.min(peer.next, matched + 1);"),
+                mistake(
                         "a promise is not kept when an entry is accepted",
                         Protocol.MULTI_PAXOS,
-                        91,
+                        9,
                         "ReplicatedLog",
                         "            vote = NONE;\n            storage.promise(ballot, vote);",
                         "            vote = NONE;\n            if (newLeader == NONE) storage.promise(ballot, vote);"),
@@ -89,7 +96,7 @@ class GroupSchedulesTest {
                 mistake(
                         "a reply leaves before the flush",
                         Protocol.RAFT,
-                        44,
+                        35,
                         "ReplicatedLog",
                         "outbox.add(member, out, storage.written());",
                         "outbox.add(member, out, 0);"),
@@ -110,28 +117,28 @@ class GroupSchedulesTest {
                 mistake(
                         "an entry of an older term is committed by counting (Raft paper, figure 8)",
                         Protocol.RAFT,
-                        7347,
+                        139,
                         "Raft",
                         "if (entries.ballot(index) == ballot) {",
                         "if (entries.ballot(index) <= ballot) {"),
                 mistake(
                         "old entries do not get the new ballot (required in Multi-Paxos)",
                         Protocol.MULTI_PAXOS,
-                        247,
+                        478,
                         "MultiPaxos",
                         "entries.stamp(index, ballot);",
                         "continue;"),
                 mistake(
                         "a vote is forgotten when a member steps down",
                         Protocol.RAFT,
-                        19915,
+                        35287,
                         "ReplicatedLog",
                         "            role = Role.FOLLOWER;\n",
                         "            role = Role.FOLLOWER;\n            vote = NONE;\n"),
                 mistake(
                         "a new leader takes an answer to an earlier one for its own",
                         Protocol.RAFT,
-                        3,
+                        25,
                         "ReplicatedLog",
                         "            matched = commit; // it described the log of another leader\n",
                         ""),

@@ -32,11 +32,14 @@ final class GroupSimulation {
     private static final int CLIENTS = 3;
     private static final int KEYS = 2;
     private static final int COMMAND_BYTES = 10;
-    private static final int MOST_UNDER_WAY = 2;
-    /** Of each client, also if all went wrong before: a schedule that commits nothing shows nothing. */
-    private static final int FEWEST_COMMANDS = 6;
+    private static final int MAX_IN_FLIGHT = 2;
+    /** New commands of each client after the faults have ended. */
+    private static final int COMMANDS_AFTER_FAULTS = 3;
 
     private static final long PATIENCE_OF_CLIENT_NS = 2 * TIMEOUT_NS;
+
+    /** Liveness bound: this many election timeouts after the faults end, all commands are committed on every node. */
+    private static final int RECOVERY_TIMEOUTS = 20;
 
     /** Who elects the leader. */
     enum Protocol {
@@ -76,6 +79,9 @@ final class GroupSimulation {
     private long oneWayNs = 100_000;
     private long flushNs = 50_000;
     private final int notesBeforeSnapshot;
+    /** Whether leaders lose their outbound links in the middle of replication, which leaves divergent logs. */
+    private final boolean hasLeaderChurn;
+
     private int troubleEveryNs;
     private boolean isCalm;
     long nowNs;
@@ -107,6 +113,7 @@ final class GroupSimulation {
         this.faults = faults;
         // In half of the schedules the log grows beyond what a member keeps in memory.
         this.notesBeforeSnapshot = (seed & 2) == 0 ? 60 : 10_000;
+        this.hasLeaderChurn = faults.hasTrouble() && seed % 7 == 6;
         this.random = SplitMix64.mix(seed);
         this.isCut = new boolean[settings.members()][settings.members()];
         this.sites = new Site[settings.members()];
@@ -177,10 +184,11 @@ final class GroupSimulation {
         for (Site site : sites) {
             site.restart();
         }
-        for (int i = 0; i < 60 && clients.stream().anyMatch(client -> !client.isDone()); i++) {
-            run(2 * TIMEOUT_NS);
+        for (int i = 0; i < RECOVERY_TIMEOUTS && !(areClientsDone() && haveAllCaughtUp()); i++) {
+            run(TIMEOUT_NS);
         }
-        require(clients.stream().allMatch(SimulatedClient::isDone), "a client got no answer");
+        require(areClientsDone(), "liveness: a command did not commit");
+        require(haveAllCaughtUp(), "liveness: a node did not catch up");
         for (int key = 0; key < KEYS; key++) {
             List<Operation> history = new ArrayList<>();
             for (SimulatedClient client : clients) {
@@ -188,6 +196,16 @@ final class GroupSimulation {
             }
             require(Linearizability.isLinearizable(history), "the history of a register is not linearizable");
         }
+    }
+
+    private boolean areClientsDone() {
+        return clients.stream().allMatch(SimulatedClient::isDone);
+    }
+
+    private boolean haveAllCaughtUp() {
+        return Arrays.stream(sites)
+                .allMatch(site -> site.log.committed() == committed()
+                        && Arrays.equals(site.registers.values, sites[0].registers.values));
     }
 
     private void trouble() {
@@ -326,6 +344,7 @@ final class GroupSimulation {
         private final int member;
         private final SimulatedDisk disk;
         private ReplicatedLog log;
+        private Registers registers;
         private int starts;
         private long ballot;
         private long promised; // as others have heard
@@ -338,7 +357,13 @@ final class GroupSimulation {
 
         Site(int member) {
             this.member = member;
-            this.disk = new SimulatedDisk(notesBeforeSnapshot, this::flush);
+            this.disk = new SimulatedDisk(notesBeforeSnapshot, this::flush) {
+                @Override
+                public void entry(long index, long entryBallot, DirectBuffer content, int length) {
+                    onEntry(index, entryBallot, content, length);
+                    super.entry(index, entryBallot, content, length);
+                }
+            };
             start();
             after(member, this::tick);
         }
@@ -347,9 +372,8 @@ final class GroupSimulation {
             starts++;
             checked = 0;
             ballot = 0;
-            log = protocol.open(
-                    new Member(settings, member, new CheckedStorage(disk), new Registers(), this, starts * 1_000L),
-                    nowNs + aheadNs);
+            registers = new Registers();
+            log = protocol.open(new Member(settings, member, disk, registers, this, starts * 1_000L), nowNs + aheadNs);
         }
 
         private void flush(long position) {
@@ -406,6 +430,15 @@ final class GroupSimulation {
 
         @Override
         public boolean send(int to, DirectBuffer message, int length) {
+            if (hasLeaderChurn
+                    && !isCalm
+                    && !isCut[member][to]
+                    && message.getByte(0) == Packet.APPEND
+                    && happens(0.15)) {
+                for (int from = 0; from < sites.length; from++) {
+                    Arrays.fill(isCut[from], from == member);
+                }
+            }
             if (isCut[member][to] || (!isCalm && happens(faults.loss()))) {
                 return true;
             }
@@ -450,61 +483,6 @@ final class GroupSimulation {
         }
     }
 
-    /** Sees each entry that a member accepts. */
-    private final class CheckedStorage implements LogStorage {
-        private final LogStorage disk;
-
-        CheckedStorage(LogStorage disk) {
-            this.disk = disk;
-        }
-
-        @Override
-        public void promise(long ballot, int vote) {
-            disk.promise(ballot, vote);
-        }
-
-        @Override
-        public void entry(long index, long ballot, DirectBuffer content, int length) {
-            onEntry(index, ballot, content, length);
-            disk.entry(index, ballot, content, length);
-        }
-
-        @Override
-        public void committed(long index) {
-            disk.committed(index);
-        }
-
-        @Override
-        public void snapshot(long index, long ballot, long last, DirectBuffer state, int length) {
-            disk.snapshot(index, ballot, last, state, length);
-        }
-
-        @Override
-        public boolean wantsSnapshot() {
-            return disk.wantsSnapshot();
-        }
-
-        @Override
-        public void flush() {
-            disk.flush();
-        }
-
-        @Override
-        public long written() {
-            return disk.written();
-        }
-
-        @Override
-        public long flushed() {
-            return disk.flushed();
-        }
-
-        @Override
-        public void recover(LogStorage to) {
-            disk.recover(to);
-        }
-    }
-
     /** Some numbers that can be read, written and added to. */
     static final class Registers implements StateMachine {
         private final long[] values = new long[KEYS];
@@ -539,9 +517,10 @@ final class GroupSimulation {
     private final class SimulatedClient {
         private final long id;
         private final List<List<Operation>> history = new ArrayList<>();
-        private final Map<Long, Request> underWay = new HashMap<>();
+        private final Map<Long, Request> inFlight = new HashMap<>();
         private long sequence;
         private int target;
+        private int commandsAfterFaults;
 
         SimulatedClient(long id) {
             this.id = id;
@@ -551,15 +530,16 @@ final class GroupSimulation {
         }
 
         boolean isDone() {
-            return sequence >= FEWEST_COMMANDS && underWay.isEmpty();
+            return commandsAfterFaults == COMMANDS_AFTER_FAULTS && inFlight.isEmpty();
         }
 
         void act() {
-            boolean isActive = !isCalm || sequence < FEWEST_COMMANDS;
-            if (isActive && underWay.size() < MOST_UNDER_WAY) {
+            boolean isActive = commandsAfterFaults < COMMANDS_AFTER_FAULTS;
+            if (isActive && inFlight.size() < MAX_IN_FLIGHT) {
+                commandsAfterFaults += isCalm ? 1 : 0;
                 Kind kind = Kind.ALL.get(below(3));
                 Request request = new Request(sequence++, kind, below(KEYS), below(1_000), nowNs);
-                underWay.put(request.sequence, request);
+                inFlight.put(request.sequence, request);
                 send(request);
             }
             if (isActive) {
@@ -568,7 +548,7 @@ final class GroupSimulation {
         }
 
         private void send(Request request) {
-            if (underWay.containsKey(request.sequence)) {
+            if (inFlight.containsKey(request.sequence)) {
                 DirectBuffer command = command(request.kind, request.key, request.argument);
                 for (int i = 0; i < sites.length; i++) {
                     if (sites[(target + i) % sites.length].log != null
@@ -587,7 +567,7 @@ final class GroupSimulation {
         }
 
         void onReply(long answered, long result) {
-            Request request = underWay.remove(answered);
+            Request request = inFlight.remove(answered);
             if (request != null) {
                 history.get(request.key)
                         .add(new Operation(request.kind, request.argument, result, request.callNs, nowNs));

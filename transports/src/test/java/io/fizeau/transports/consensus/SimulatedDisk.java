@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Keeps notes in memory, and forgets some of those that were not flushed when its member crashes. */
-final class SimulatedDisk implements LogStorage {
+class SimulatedDisk implements LogStorage {
     private final List<Note> notes = new ArrayList<>();
     private final int notesBeforeSnapshot;
     /** Called with the position that will be on the disk once the flush has ended. */
