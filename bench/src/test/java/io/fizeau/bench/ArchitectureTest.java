@@ -116,10 +116,11 @@ class ArchitectureTest {
         "latency, ''",
         "random, ''",
         "host, ''",
+        "memory, ''",
         "settings, error host",
         "address, error",
         "transport, error settings address",
-        "layer, error settings address transport host",
+        "layer, error settings address transport host memory",
         "registry, error settings address transport"
     })
     void shouldUseOfCoreOnly(String name, String others) {

@@ -1,5 +1,6 @@
 package io.fizeau.transports.blocking;
 
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.CloseReason;
@@ -8,7 +9,6 @@ import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.FrameReader;
 import io.fizeau.transports.framing.Framing;
-import io.fizeau.transports.framing.MemoryBudget;
 import io.fizeau.transports.framing.ReceiveBuffer;
 import io.fizeau.transports.framing.StreamFraming.MessageReader.Outcome;
 import io.fizeau.transports.loop.Lifecycle;

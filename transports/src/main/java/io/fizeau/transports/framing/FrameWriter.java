@@ -1,5 +1,6 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.transports.framing.StreamFraming.MessageWriter;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,5 +1,7 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.memory.BufferLease;
+import io.fizeau.core.memory.MemoryBudget;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;

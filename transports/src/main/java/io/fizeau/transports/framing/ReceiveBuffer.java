@@ -1,5 +1,6 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.memory.MemoryBudget;
 import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;

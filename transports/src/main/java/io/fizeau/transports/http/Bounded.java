@@ -3,7 +3,7 @@ package io.fizeau.transports.http;
 import static org.eclipse.jetty.http.HttpStatus.PAYLOAD_TOO_LARGE_413;
 import static org.eclipse.jetty.http.HttpStatus.REQUEST_TIMEOUT_408;
 
-import io.fizeau.transports.framing.MemoryBudget;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.transports.framing.ReceiveBuffer;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

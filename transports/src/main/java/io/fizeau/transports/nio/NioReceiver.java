@@ -1,7 +1,7 @@
 package io.fizeau.transports.nio;
 
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
-import io.fizeau.transports.framing.MemoryBudget;
 import io.fizeau.transports.framing.ReceiveBuffer;
 import io.fizeau.transports.framing.StreamFraming.MessageReader;
 import io.fizeau.transports.framing.StreamFraming.MessageReader.Outcome;

@@ -1,6 +1,6 @@
 package io.fizeau.transports.socket;
 
-import io.fizeau.transports.framing.MemoryBudget;
+import io.fizeau.core.memory.MemoryBudget;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 

@@ -2,6 +2,7 @@ package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
@@ -9,7 +10,6 @@ import io.fizeau.transports.datagram.session.ListeningEndpoint;
 import io.fizeau.transports.datagram.session.Memory;
 import io.fizeau.transports.datagram.session.Session;
 import io.fizeau.transports.datagram.session.SessionSettings;
-import io.fizeau.transports.framing.MemoryBudget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -1,7 +1,7 @@
 package io.fizeau.transports.tls.engine;
 
-import io.fizeau.transports.framing.BufferLease;
-import io.fizeau.transports.framing.MemoryBudget;
+import io.fizeau.core.memory.BufferLease;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.transports.socket.PeerRefusedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

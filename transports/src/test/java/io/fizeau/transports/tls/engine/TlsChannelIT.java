@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.transports.framing.MemoryBudget;
 import io.fizeau.transports.keys.TestKeys;
 import io.fizeau.transports.nio.ConnectionChannel;
 import io.fizeau.transports.socket.PeerRefusedException;

@@ -1,4 +1,4 @@
-package io.fizeau.transports.framing;
+package io.fizeau.core.memory;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
@@ -171,7 +171,8 @@ public final class BufferLease {
         return isDirect || capacityBytes < WHOLE_REGION_BYTES ? capacityBytes : 2L * capacityBytes;
     }
 
-    static ByteBuffer allocate(final boolean isDirect, final int capacityBytes) {
+    /** Allocates a buffer that no budget counts. */
+    public static ByteBuffer allocate(final boolean isDirect, final int capacityBytes) {
         // Nothing is nothing: a direct buffer of no bytes would cost native memory and a cleaner.
         return isDirect && capacityBytes > 0
                 ? ByteBuffer.allocateDirect(capacityBytes)

@@ -1,4 +1,4 @@
-package io.fizeau.transports.framing;
+package io.fizeau.core.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

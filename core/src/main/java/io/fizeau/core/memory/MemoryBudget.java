@@ -1,4 +1,4 @@
-package io.fizeau.transports.framing;
+package io.fizeau.core.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
