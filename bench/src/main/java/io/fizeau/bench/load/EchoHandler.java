@@ -42,6 +42,7 @@ public final class EchoHandler implements ConnectionHandler {
     private final ServiceTime serviceTime;
     private final boolean isWorking;
     private final List<Session> owing = new ArrayList<>();
+    private volatile boolean hasClosed; // set by any thread
     private volatile Session[] receivers = {}; // replaced, under this, when one joins or leaves
     private final AtomicInteger openCount = new AtomicInteger();
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
@@ -140,6 +141,7 @@ public final class EchoHandler implements ConnectionHandler {
     @Override
     public void onClosed(final Connection connection, final CloseReason reason) {
         open.remove(connection);
+        hasClosed = true;
         if (connection.attachment() instanceof Session session) {
             session.publish();
             session.join(false);
@@ -160,6 +162,14 @@ public final class EchoHandler implements ConnectionHandler {
         return session.isExpected(buffer, offset, length)
                 ? session.onExpected(buffer, offset, length)
                 : session.onOther(buffer, offset, length);
+    }
+
+    /** A busy server does not flush, and must not retain connections whose buffers have left the memory budget. */
+    private void dropClosed() {
+        if (hasClosed) {
+            hasClosed = false;
+            owing.removeIf(session -> session.connection.state() == ConnectionState.CLOSED);
+        }
     }
 
     private synchronized void joinOrLeave(final Session session, final boolean joins) {
@@ -364,6 +374,7 @@ public final class EchoHandler implements ConnectionHandler {
             } else if (!isOwing) {
                 isOwing = true;
                 owing.add(this);
+                dropClosed();
             }
             return status;
         }

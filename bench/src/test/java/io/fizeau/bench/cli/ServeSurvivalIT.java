@@ -15,23 +15,28 @@ import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.Framing;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +53,10 @@ class ServeSurvivalIT {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(6);
     private static final int MESSAGE_BYTES = 1 << 20;
     private static final int GREEDY_PEERS = 200;
-    private static final int MOST_PEERS = 4_000;
+    private static final int IDLE_PEERS = 2_500;
+    private static final int BOMB_PEERS = 400;
+    private static final int BOMB_BYTES = 1_000_000;
+    private static final String REJECTED = "the connections together may take";
     private static final List<String> PAUSED =
             List.of("aeron-udp", "aeron-udp?driving=own", "aeron-ipc", "arq-selective", "shm", "tcp-nio", "http1");
     /** What the system says of a process that SIGTERM has ended. */
@@ -62,50 +70,116 @@ class ServeSurvivalIT {
     @ValueSource(strings = {"tcp-blocking", "tcp-nio", "uds?wait=block"})
     void shouldServeOthersWhileUnfinishedMessagesWouldFillItsMemory(String spec)
             throws IOException, InterruptedException {
-        List<SocketChannel> greedy = new ArrayList<>();
-        try (FizeauProcess serve = serve("-Xmx64m", spec)) {
+        assertSurvives("-Xmx64m", spec, GREEDY_PEERS, unfinished(), true);
+    }
+
+    /** Each peer sends a decompression bomb: with Zstandard, 58 bytes that expand to 1 MB. */
+    @ParameterizedTest
+    @ValueSource(strings = {"zstd", "deflate"})
+    void shouldServeOthersWhileSmallMessagesWouldFillItsMemory(String layer) throws IOException, InterruptedException {
+        byte[] body = layer.equals("zstd") ? zstdBomb() : deflateBomb();
+        int length = 1 + Integer.BYTES + body.length;
+        ByteBuffer bytes = ByteBuffer.allocate(Framing.INTRODUCTION_BYTES + Framing.HEADER_BYTES + length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(Framing.introduction(MESSAGE_BYTES))
+                .putInt(length)
+                .put((byte) 1)
+                .putInt(BOMB_BYTES)
+                .put(body);
+        assertSurvives("-Xmx256m", "tcp-nio+" + layer, BOMB_PEERS, bytes, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp-blocking", "tcp-nio+deflate"})
+    void shouldRejectIdlePeersThatWouldFillItsMemory(String spec) throws IOException, InterruptedException {
+        assertSurvives("-Xmx32m", spec, IDLE_PEERS, ByteBuffer.wrap(Framing.introduction(MESSAGE_BYTES)), false);
+    }
+
+    private void assertSurvives(String flag, String spec, int peerCount, ByteBuffer bytes, boolean admitsOthers)
+            throws IOException, InterruptedException {
+        List<SocketChannel> peers = new ArrayList<>();
+        try (FizeauProcess serve = serve(flag, spec)) {
             Address address = address(serve);
-            ByteBuffer unfinished = unfinished();
-            for (int i = 0; i < GREEDY_PEERS; i++) {
+            for (int i = 0; i < peerCount; i++) {
                 SocketChannel peer = SocketChannel.open(socketAddress(address));
-                greedy.add(peer);
-                write(peer, unfinished.rewind());
+                peers.add(peer);
+                write(peer, bytes.rewind());
             }
-            await().atMost(PATIENCE).until(() -> serve.err().contains("the connections together may take"));
+            await().atMost(PATIENCE)
+                    .until(() -> !serve.handle().isAlive() || serve.err().contains(REJECTED));
+            assertThat(serve.err()).contains(REJECTED);
+            if (!admitsOthers) {
+                CloseHelper.closeAll(peers);
+            }
             assertAnswered(spec, address, serve);
 
             serve.signal("TERM");
 
             assertThat(serve.exitStatus()).isEqualTo(TERMINATED);
         } finally {
-            for (SocketChannel peer : greedy) {
-                peer.close();
-            }
+            CloseHelper.closeAll(peers);
         }
     }
 
-    /** A thread for each of very many clients takes heap that no budget counts. */
+    /** Returns a frame of eight RLE blocks (RFC 8878). */
+    private static byte[] zstdBomb() {
+        ByteBuffer frame = ByteBuffer.allocate(41)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(0xFD2FB528)
+                .put((byte) 0xA0)
+                .putInt(BOMB_BYTES);
+        for (int i = 0; i < 8; i++) {
+            frame.putInt(((BOMB_BYTES / 8) << 3) | 2 | (i == 7 ? 1 : 0));
+        }
+        return frame.array();
+    }
+
+    private static byte[] deflateBomb() {
+        Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
+        deflater.setInput(new byte[BOMB_BYTES]);
+        deflater.finish();
+        byte[] compressed = new byte[BOMB_BYTES];
+        int length = deflater.deflate(compressed);
+        deflater.end();
+        return Arrays.copyOf(compressed, length);
+    }
+
     @Test
     void shouldEndWithAMessageWhenItsHeapIsFull() throws IOException, InterruptedException {
-        List<Socket> peers = new ArrayList<>();
-        try (FizeauProcess serve = serve("-Xmx16m", "tcp-blocking")) {
-            HostPort address = (HostPort) address(serve);
-            for (int i = 0; i < MOST_PEERS && serve.handle().isAlive(); i++) {
-                Socket peer = new Socket();
-                peers.add(peer);
-                try {
-                    peer.connect(address.resolve(), (int) PATIENCE.toMillis());
-                    peer.getOutputStream().write(Framing.introduction(MESSAGE_BYTES));
-                } catch (IOException e) {
-                    break; // it has ended
-                }
-            }
+        Path trigger = home.resolve("leak");
+        try (FizeauProcess serve = FizeauProcess.start(
+                home,
+                command -> {
+                    command.set(command.indexOf(FizeauCommand.class.getName()), LeakingServer.class.getName());
+                    command.add(1, "-Xmx16m");
+                    return new ProcessBuilder(command);
+                },
+                trigger.toString())) {
+            await().atMost(PATIENCE).until(() -> serve.out().contains("Client:"));
+            Files.createFile(trigger);
+
             assertThat(serve.exitStatus()).isEqualTo(FizeauCommand.FAILED);
             assertThat(serve.err()).contains("-Xmx");
-        } finally {
-            for (Socket peer : peers) {
-                peer.close();
-            }
+        }
+    }
+
+    /** A server that fills its heap outside the budget, as a plug-in might, once the given file exists. */
+    static final class LeakingServer {
+        private static final Queue<byte[]> LEAKED = new ConcurrentLinkedQueue<>();
+
+        private LeakingServer() {}
+
+        public static void main(String[] arguments) {
+            new Thread(() -> {
+                        while (!Files.exists(Path.of(arguments[0]))) {
+                            LockSupport.parkNanos(1_000_000);
+                        }
+                        while (LEAKED.add(new byte[1_024])) {
+                            Thread.onSpinWait();
+                        }
+                    })
+                    .start();
+            FizeauCommand.main(new String[] {"serve", "--transport", "tcp-blocking"});
         }
     }
 
@@ -200,7 +274,7 @@ class ServeSurvivalIT {
                 : ((HostPort) address).resolve();
     }
 
-    private static Address address(FizeauProcess serve) {
+    static Address address(FizeauProcess serve) {
         Matcher matcher = ADDRESS.matcher(serve.out());
         assertThat(matcher.find()).isTrue();
         return Address.parse(matcher.group(1));

@@ -1,5 +1,8 @@
 package io.fizeau.core.callback;
 
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -33,11 +36,15 @@ public abstract class CallbackConnection implements Connection {
     /** With more bytes in the queue, the library is to stop reading. */
     public static final int MOST_QUEUED_BYTES = 1 << 20;
 
+    private static final int QUEUE_ENTRY_BYTES = 48;
     private static final Object OPENED = new Object();
 
     private final Queue<Object> events = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queuedMessages = new AtomicInteger();
     private final AtomicLong queuedBytes = new AtomicLong();
+    private final MemoryAccount memory = new MemoryAccount();
+    private long reservedBytes; // the library's threads, as is the next one
+    private boolean isOverBudget;
     private final Object reading = new Object();
     private volatile boolean isStopped; // under reading
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
@@ -64,12 +71,12 @@ public abstract class CallbackConnection implements Connection {
     }
 
     /**
-     * The library has received a message.
+     * The library has received a message. If the memory budget is exhausted, the connection closes as {@link CloseReason#FAILED}.
      *
      * @param bytes the message, which now belongs to this connection.
      */
     public final void received(final byte[] bytes) {
-        if (state != ConnectionState.CLOSED) {
+        if (state != ConnectionState.CLOSED && reserve(bytes.length)) {
             queuedMessages.incrementAndGet();
             queuedBytes.addAndGet(bytes.length);
             events.add(bytes);
@@ -77,6 +84,26 @@ public abstract class CallbackConnection implements Connection {
                 controlReading();
             }
         }
+    }
+
+    /** Reserves the high-water mark of the queue. */
+    private boolean reserve(final int messageBytes) {
+        final long neededBytes = queuedBytes.get()
+                + MemoryBudget.arrayBytes(messageBytes)
+                + (queuedMessages.get() + 1L) * QUEUE_ENTRY_BYTES;
+        if (neededBytes > reservedBytes && !isOverBudget) {
+            try {
+                memory.reserve(neededBytes - reservedBytes, 0);
+                reservedBytes = neededBytes;
+            } catch (final MemoryBudget.ExceededException e) {
+                isOverBudget = true;
+                errors.onError(new TransportException(
+                        TransportException.NextStep.GO_ON,
+                        "closed the connection with " + remoteAddress().text() + ": " + e.getMessage()));
+                ended(CloseReason.FAILED);
+            }
+        }
+        return !isOverBudget;
     }
 
     /** One thread fills the queue and another empties it, so both decide and act under one lock. */
@@ -200,6 +227,7 @@ public abstract class CallbackConnection implements Connection {
         if (state != ConnectionState.CLOSED) {
             closeReason = reason;
             state = ConnectionState.CLOSED;
+            memory.close();
             disconnect();
             handler.onClosed(this, reason);
         }

@@ -163,7 +163,10 @@ public abstract class LayeredConnection implements Connection, ConnectionHandler
 
         @Override
         public void onClosed(final Connection below, final CloseReason reason) {
-            of(below).onClosed(below, reason);
+            final LayeredConnection connection = of(below);
+            // The transport may retain a closed connection. Buffers that left the budget must become unreachable.
+            below.attach(null);
+            connection.onClosed(below, reason);
         }
 
         private LayeredConnection of(final Connection below) {

@@ -9,7 +9,7 @@ import io.fizeau.core.transport.NodeContext;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What one connection of a layer refuses is counted where it was accepted, and named. Used by the thread that delivers. */
+/** What one connection of a layer refuses is counted where it was accepted, and named. Drops are for the delivering thread; any thread may refuse. */
 public final class Refusals {
     private final String layer;
     private final NodeContext context;

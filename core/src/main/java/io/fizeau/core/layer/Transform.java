@@ -1,5 +1,7 @@
 package io.fizeau.core.layer;
 
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * by the delivering one. These may be two threads at the same time, so the two directions share nothing that changes. Where
  * callbacks may send while another thread does, one at a time encodes, and sends before the next one encodes.
  *
- * <p>On the steady path neither direction allocates.
+ * <p>On the steady path neither direction allocates. A transform counts its buffers and native state in a
+ * {@link MemoryAccount}, which it closes in {@link #close}. If {@link #encode} or {@link #decode} throws
+ * {@link MemoryBudget.ExceededException}, the connection is rejected. The constructor must not reserve memory.
  */
 public interface Transform extends AutoCloseable {
     /**

@@ -1,6 +1,8 @@
 package io.fizeau.core.layer;
 
 import io.fizeau.core.layer.Refusals.Tally;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -11,7 +13,6 @@ import io.fizeau.core.transport.SendStatus;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
-import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransformConnection extends LayeredConnection {
     private static final int LEAST_SCRATCH_BYTES = 256;
+    /** An estimate for this object and the fixed state of its transform, such as ciphers. */
+    private static final int STATE_BYTES = 8 << 10;
 
     /** What this layer has made of the connection below. */
     private enum Phase {
@@ -36,6 +39,7 @@ final class TransformConnection extends LayeredConnection {
     private final Transform transform;
     private final boolean isConnecting;
     private final Refusals refusals;
+    private final MemoryAccount memory = new MemoryAccount();
     private final @Nullable Exchange exchange;
     private final ReentrantLock lock = new ReentrantLock(); // held while something is encoded and sent, or said
     private final AtomicReference<Phase> phase;
@@ -45,8 +49,7 @@ final class TransformConnection extends LayeredConnection {
     private int maxMessageBytes; // before below, as the next one
     private boolean isLocking;
 
-    private final UnsafeBuffer encoded =
-            new UnsafeBuffer(new byte[LEAST_SCRATCH_BYTES]); // the sender, under the lock if there is one
+    private final UnsafeBuffer encoded = new UnsafeBuffer(new byte[0]); // the sender, under the lock if there is one
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0); // the delivering thread, as the next five
     private volatile boolean isOpened;
@@ -91,6 +94,16 @@ final class TransformConnection extends LayeredConnection {
         if (length > maxMessageBytes) {
             return refused(to.state());
         }
+        try {
+            return sendExclusively(to, buffer, offset, length);
+        } catch (final MemoryBudget.ExceededException e) {
+            reject(to, e.getMessage());
+            return SendStatus.CLOSED;
+        }
+    }
+
+    private SendStatus sendExclusively(
+            final Connection to, final DirectBuffer buffer, final int offset, final int length) {
         if (!isLocking) {
             return encodeAndSend(to, buffer, offset, length);
         }
@@ -106,7 +119,7 @@ final class TransformConnection extends LayeredConnection {
             final Connection to, final DirectBuffer buffer, final int offset, final int length) {
         final int bound = length + wrapping.layer().worstGrowthBytes(wrapping.settings(), length);
         if (encoded.capacity() < bound) {
-            encoded.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(bound)]);
+            encoded.wrap(memory.ensureCapacity(encoded.byteArray(), Math.max(LEAST_SCRATCH_BYTES, bound)));
         }
         final SendStatus status = to.send(encoded, 0, transform.encode(buffer, offset, length, encoded));
         if (status == SendStatus.ACCEPTED) {
@@ -151,6 +164,7 @@ final class TransformConnection extends LayeredConnection {
     @Override
     public void onOpen(final Connection connection) {
         bind(connection);
+        memory.charge(STATE_BYTES);
         if (exchange == null) {
             handler().onOpen(this);
         } else {
@@ -176,7 +190,14 @@ final class TransformConnection extends LayeredConnection {
         if (now == Phase.REJECTED || now == Phase.LATE) {
             return Delivery.CONSUMED;
         }
-        switch (transform.decode(buffer, offset, length, message)) {
+        final Decoded decoded;
+        try {
+            decoded = transform.decode(buffer, offset, length, message);
+        } catch (final MemoryBudget.ExceededException e) {
+            reject(connection, e.getMessage());
+            return Delivery.CONSUMED;
+        }
+        switch (decoded) {
             case MESSAGE -> {
                 inPlaceOffset = placeOf(buffer, offset, length);
                 return isOpened || open(connection) ? deliver() : Delivery.CONSUMED;
@@ -185,7 +206,7 @@ final class TransformConnection extends LayeredConnection {
                 return hear(connection, buffer, offset, length);
             }
             case DROPPED -> refusals.drop(connection, transform.complaint());
-            case REJECTED -> reject(connection);
+            case REJECTED -> reject(connection, transform.complaint());
         }
         return Delivery.CONSUMED;
     }
@@ -193,6 +214,9 @@ final class TransformConnection extends LayeredConnection {
     private Delivery deliver() {
         final Delivery delivery = handler().onMessage(this, message, 0, message.capacity());
         isRetrying = delivery == Delivery.RETRY;
+        if (!isRetrying && inPlaceOffset >= 0) {
+            message.wrap(0, 0); // the transport may return its buffer to the budget
+        }
         return delivery;
     }
 
@@ -212,7 +236,7 @@ final class TransformConnection extends LayeredConnection {
         switch (step) {
             case OPEN, SAY_AND_OPEN -> open(connection);
             case DROP -> refusals.drop(connection, transform.complaint());
-            case REJECT -> reject(connection);
+            case REJECT -> reject(connection, transform.complaint());
             case SAY, IGNORE -> {}
         }
         return Delivery.CONSUMED;
@@ -277,6 +301,8 @@ final class TransformConnection extends LayeredConnection {
                 handler().onClosed(this, translate(reason));
             }
         } finally {
+            wrapping.watch().remove(this);
+            memory.close();
             transform.close();
         }
     }
@@ -288,9 +314,10 @@ final class TransformConnection extends LayeredConnection {
         }
     }
 
-    private void reject(final Connection connection) {
-        phase.set(Phase.REJECTED);
-        refusals.refuse(connection, transform.complaint());
+    private void reject(final Connection connection, final @Nullable String reason) {
+        if (phase.getAndSet(Phase.REJECTED) != Phase.REJECTED) {
+            refusals.refuse(connection, reason);
+        }
     }
 
     private int placeOf(final DirectBuffer buffer, final int offset, final int length) {

@@ -113,6 +113,11 @@ record Wrapping(
             }
         }
 
+        /** Drops a closed connection at once, because its buffers have left the budget. By any thread. */
+        void remove(final TransformConnection connection) {
+            opening.remove(connection);
+        }
+
         /**
          * What there is to do for them. By the thread that polls the node.
          *

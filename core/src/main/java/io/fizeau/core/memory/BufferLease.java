@@ -18,9 +18,6 @@ public final class BufferLease {
     /** Up to this size a buffer is kept for the next message, unless memory is scarce. */
     private static final int KEPT_BYTES = 64 << 10;
 
-    /** From this size on an array can take twice its length, because G1 gives it whole regions of the heap. */
-    private static final int WHOLE_REGION_BYTES = 512 << 10;
-
     private static final long CLOSED = -1;
 
     private final MemoryBudget budget;
@@ -168,7 +165,7 @@ public final class BufferLease {
         if (capacityBytes <= UNCOUNTED_BYTES) {
             return 0;
         }
-        return isDirect || capacityBytes < WHOLE_REGION_BYTES ? capacityBytes : 2L * capacityBytes;
+        return isDirect ? capacityBytes : MemoryBudget.arrayBytes(capacityBytes);
     }
 
     /** Allocates a buffer that no budget counts. */

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * refused at once, so that the rest of the process always finds memory. Thread-safe.
  *
  * <p>A process has two budgets: half of the heap, and half of what may be allocated outside of it. Buffers take their part through a
- * {@link BufferLease}.
+ * {@link BufferLease}. Memory that a connection holds until it closes is counted by a {@link MemoryAccount}.
  */
 public final class MemoryBudget {
     /** A budget has no room for what a connection needs. */
@@ -29,6 +29,10 @@ public final class MemoryBudget {
     }
 
     private static final int SHARE = 2;
+    private static final int HEADROOM_DIVISOR = 4;
+
+    /** From this size on an array can take twice its length, because G1 gives it whole regions of the heap. */
+    private static final int WHOLE_REGION_BYTES = 512 << 10;
 
     private final String name;
     private final long limitBytes;
@@ -81,18 +85,36 @@ public final class MemoryBudget {
      * @return false if nothing was taken, because the limit would be exceeded.
      */
     public boolean reserve(final long bytes) {
-        if (tryReserve(bytes)) {
+        return reserve(bytes, 0);
+    }
+
+    boolean reserve(final long bytes, final long headroomBytes) {
+        if (tryReserve(bytes, headroomBytes)) {
             return true;
         }
         leases.forEach(BufferLease::dropSpare);
-        return tryReserve(bytes);
+        return tryReserve(bytes, headroomBytes);
     }
 
-    private boolean tryReserve(final long bytes) {
+    /** Returns by how much small accounts may exceed the limit. */
+    long headroomBytes() {
+        return limitBytes / HEADROOM_DIVISOR;
+    }
+
+    void charge(final long bytes) {
+        usedBytes.addAndGet(bytes);
+    }
+
+    /** Returns the heap bytes to reserve for a byte array, including the waste of a G1 humongous allocation. */
+    public static long arrayBytes(final int lengthBytes) {
+        return lengthBytes < WHOLE_REGION_BYTES ? lengthBytes : 2L * lengthBytes;
+    }
+
+    private boolean tryReserve(final long bytes, final long headroomBytes) {
         long seen;
         do {
             seen = usedBytes.get();
-            if (bytes > limitBytes - seen) {
+            if (bytes - headroomBytes > limitBytes - seen) {
                 return false;
             }
         } while (!usedBytes.compareAndSet(seen, seen + bytes));
@@ -127,8 +149,8 @@ public final class MemoryBudget {
     }
 
     ExceededException exceeded(final long bytes) {
-        return new ExceededException("it needs " + bytes + " bytes for messages, and the connections together may take "
-                + limitBytes + " bytes " + name);
+        return new ExceededException("it needs " + bytes + " bytes, and the connections together may take " + limitBytes
+                + " bytes " + name + ": give the process more, or use a smaller maxMessage or fewer connections");
     }
 
     void add(final BufferLease lease) {

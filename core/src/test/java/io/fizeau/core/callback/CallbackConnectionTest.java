@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -69,6 +70,21 @@ class CallbackConnectionTest {
         public void onClosed(Connection closed, CloseReason reason) {
             events.add("closed " + reason);
         }
+    }
+
+    @Test
+    void shouldCloseInsteadOfQueueingBeyondTheMemoryBudget() {
+        MemoryBudget heap = MemoryBudget.ofProcess(false);
+        connection.opened();
+        byte[] message = new byte[16 << 20];
+        long baselineBytes = heap.usedBytes();
+        for (long bytes = 0; bytes < Runtime.getRuntime().maxMemory(); bytes += message.length) {
+            connection.received(message);
+        }
+        connection.poll(Integer.MAX_VALUE);
+
+        assertThat(events).containsOnlyOnce("error").endsWith("closed FAILED");
+        assertThat(heap.usedBytes()).isEqualTo(baselineBytes);
     }
 
     @Test

@@ -5,6 +5,10 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.error.TransportException.NextStep;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
@@ -22,10 +26,14 @@ import org.jspecify.annotations.Nullable;
  * that takes effect for the sender at once, and for the handler when the polling thread comes by.
  */
 final class AeronConnection extends BaseConnection implements ControlledFragmentHandler {
+    /** An estimate for the publication and the image, in the client and in an embedded driver. */
+    private static final int STATE_BYTES = 8 << 10;
+
+    private final MemoryAccount memory = new MemoryAccount();
     private final AeronNode node;
     final @Nullable DriverLink link;
     private final ConnectionHandler handler;
-    private final boolean isAccepted;
+    private final @Nullable AeronListener listener; // null at the connecting end
 
     // Written by the polling thread.
     private @Nullable Image image;
@@ -50,12 +58,12 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             final @Nullable DriverLink link,
             final ConnectionHandler handler,
             final Address remote,
-            final boolean isAccepted) {
+            final @Nullable AeronListener listener) {
         super(remote, node.driving(), node.config.driver().maxMessageBytes());
         this.node = node;
         this.link = link;
         this.handler = handler;
-        this.isAccepted = isAccepted;
+        this.listener = listener;
     }
 
     @Override
@@ -104,7 +112,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     @Override
     public String toString() {
-        return (isAccepted ? "from " : "to ") + remoteAddress().text() + ' ' + state;
+        return (listener != null ? "from " : "to ") + remoteAddress().text() + ' ' + state;
     }
 
     @Nullable
@@ -121,6 +129,13 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     void open(final Outbound out, final Image in) {
         image = in;
         fullFragmentBytes = in.mtuLength() - DriverConfig.FRAME_HEADER_BYTES;
+        if (listener != null) {
+            try {
+                memory.admit(STATE_BYTES, 0);
+            } catch (final MemoryBudget.ExceededException e) {
+                reject(e);
+            }
+        }
         synchronized (this) {
             if (state != ConnectionState.CONNECTING) {
                 retired = out;
@@ -158,8 +173,10 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             return;
         }
         isReported = true;
+        reassembly = null;
+        memory.close();
         try {
-            if (isMet || !isAccepted) {
+            if (isMet || listener == null) {
                 handler.onClosed(this, reason);
             }
         } catch (final Throwable t) {
@@ -237,10 +254,17 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         }
         Reassembly parts = reassembly;
         if (parts == null) {
-            parts = new Reassembly(maxMessageBytes());
+            parts = new Reassembly(maxMessageBytes(), memory);
             reassembly = parts;
         }
-        switch (parts.add(buffer, offset, length, header.flags())) {
+        final Reassembly.Step step;
+        try {
+            step = parts.add(buffer, offset, length, header.flags());
+        } catch (final MemoryBudget.ExceededException e) {
+            reject(e);
+            return Action.ABORT;
+        }
+        switch (step) {
             case PARTIAL -> {
                 isAssembling = true;
                 partialFragments++;
@@ -290,6 +314,20 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         }
     }
 
+    private void reject(final MemoryBudget.ExceededException cause) {
+        if (state == ConnectionState.CLOSED) {
+            return;
+        }
+        if (listener != null) {
+            listener.onRejected();
+        }
+        end(CloseReason.PROTOCOL_ERROR);
+        node.errors()
+                .onError(new TransportException(
+                        listener == null ? NextStep.FAIL_RUN : NextStep.GO_ON,
+                        "aeron refused " + remoteAddress().text() + ": " + cause.getMessage()));
+    }
+
     private void fail(final Throwable t) {
         end(CloseReason.FAILED);
         node.errors().onError(t);
@@ -315,12 +353,14 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         private static final int LEAST_CAPACITY = 4096;
 
         private final int maxMessageBytes;
+        private final MemoryAccount memory;
         private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]);
         private int length;
         private int lengthBeforeLast;
         private boolean isUnderWay;
 
-        Reassembly(final int maxMessageBytes) {
+        Reassembly(final int maxMessageBytes, final MemoryAccount memory) {
+            this.memory = memory;
             this.maxMessageBytes = maxMessageBytes;
         }
 
@@ -353,7 +393,8 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         private void reserve(final int needed) {
             if (needed > message.capacity()) {
                 final long doubled = Math.max(LEAST_CAPACITY, 2L * message.capacity());
-                final byte[] larger = new byte[(int) Math.min(maxMessageBytes, Math.max(needed, doubled))];
+                final byte[] larger =
+                        memory.replace(message.byteArray(), (int) Math.min(maxMessageBytes, Math.max(needed, doubled)));
                 message.getBytes(0, larger, 0, length);
                 message.wrap(larger);
             }

@@ -96,7 +96,7 @@ final class AeronNode implements Node {
         enter();
         try {
             final DriverLink link = links.forConnecting(target);
-            final AeronConnection connection = new AeronConnection(this, link, handler, address, false);
+            final AeronConnection connection = new AeronConnection(this, link, handler, address, null);
             add(connection);
             try {
                 handshakes.start(connection, target);

@@ -226,7 +226,8 @@ final class Handshakes {
             final int streamId = greeting.streamId();
             this.listener = listener;
             this.image = image;
-            this.connection = new AeronConnection(node, link, listener.handler(), medium.peer(source, streamId), true);
+            this.connection =
+                    new AeronConnection(node, link, listener.handler(), medium.peer(source, streamId), listener);
             this.registrationId = link.aeron.asyncAddExclusivePublication(
                     link.publicationChannel(medium.answer(source, greeting.port())), streamId);
         }

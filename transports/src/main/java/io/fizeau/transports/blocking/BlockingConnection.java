@@ -1,5 +1,7 @@
 package io.fizeau.transports.blocking;
 
+import io.fizeau.core.memory.BufferLease;
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Idle;
@@ -26,7 +28,10 @@ final class BlockingConnection extends LivingConnection {
     private static final int FIRST_BYTES = 8 << 10;
     private static final int BULK_BYTES = 64 << 10;
     private static final int OWN_LIMIT = 256;
+    /** An estimate for the socket, the thread and the initial buffers. */
+    private static final long STATE_BYTES = 20 << 10;
 
+    final MemoryAccount memory = new MemoryAccount();
     private final BlockingNode node;
     private final BlockingStream stream;
     private final @Nullable BlockingListener listener;
@@ -60,6 +65,17 @@ final class BlockingConnection extends LivingConnection {
         this.sender = new BlockingSender(stream, life, node.stack, driving == Driving.OWN);
         this.in = stream.newReceiveBuffer(FIRST_BYTES).budgeted();
         this.progress = new MessageProgress(node.stack.messageTimeoutNs());
+    }
+
+    /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
+    boolean admit() {
+        try {
+            memory.admit(STATE_BYTES + stream.stateBytes(), FIRST_BYTES + BufferLease.UNCOUNTED_BYTES);
+            return true;
+        } catch (final MemoryBudget.ExceededException e) {
+            refuse(PeerRefusedException.ofMemory(e));
+            return false;
+        }
     }
 
     /** Connects and introduces itself, or closes as unreachable. Blocks, for the connect time-out at the most. */
@@ -298,6 +314,7 @@ final class BlockingConnection extends LivingConnection {
     }
 
     private void release() {
+        memory.close();
         if (listener != null && life.closeReason() == CloseReason.PROTOCOL_ERROR) {
             // Before the peer can see its end, so that whoever sees it finds it counted.
             listener.onRejected();
@@ -305,6 +322,9 @@ final class BlockingConnection extends LivingConnection {
         stream.close();
         in.close();
         sender.close();
+        if (listener != null) {
+            listener.forget(this);
+        }
         node.forget(this);
     }
 

@@ -11,8 +11,8 @@ import io.fizeau.transports.loop.OwnThreads;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,8 @@ final class BlockingListener extends BaseListener {
 
     private final BlockingNode node;
     private final Acceptor acceptor;
-    private final List<BlockingConnection> watched = new ArrayList<>(); // by the accepting thread, as the next two
-    private boolean hasOpening;
+    private final Set<BlockingConnection> watched = ConcurrentHashMap.newKeySet();
+    private boolean hasOpening; // by the accepting thread, as the next one
     private long sweptNs = System.nanoTime();
 
     @Nullable
@@ -78,6 +78,11 @@ final class BlockingListener extends BaseListener {
             watched.removeIf(connection -> connection.expire(nowNs));
             hasOpening = watched.stream().anyMatch(connection -> connection.state() == ConnectionState.CONNECTING);
         }
+    }
+
+    /** Drops a closed connection at once, because its buffers have left the budget. By any thread. */
+    void forget(final BlockingConnection connection) {
+        watched.remove(connection);
     }
 
     private void onFailed(final TransportException e) {

@@ -79,8 +79,7 @@ final class BlockingNode implements Node {
         return connection;
     }
 
-    void accepted(
-            final BlockingStream stream, final BlockingListener listener, final List<BlockingConnection> watched) {
+    void accepted(final BlockingStream stream, final BlockingListener listener, final Set<BlockingConnection> watched) {
         final BlockingConnection connection;
         try {
             connection = new BlockingConnection(this, stream, listener.handler(), Driving.OWN, listener);
@@ -88,7 +87,7 @@ final class BlockingNode implements Node {
             stream.close();
             throw SocketErrors.noMemory(stack.transport(), stream.remote().text(), e);
         }
-        if (register(connection, stream, connection::run)) {
+        if (connection.admit() && register(connection, stream, connection::run)) {
             watched.add(connection);
         }
     }
@@ -109,6 +108,7 @@ final class BlockingNode implements Node {
             }
         } finally {
             if (!isRegistered) {
+                connection.memory.close();
                 forget(connection);
                 stream.close();
             }

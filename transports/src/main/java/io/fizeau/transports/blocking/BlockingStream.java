@@ -18,6 +18,11 @@ import java.util.concurrent.TimeUnit;
  * @implSpec The steady path allocates nothing where that can be had.
  */
 public interface BlockingStream {
+    /** Returns an estimate of the heap bytes that the stream retains in addition to a socket, for the memory budget. */
+    default int stateBytes() {
+        return 0;
+    }
+
     /**
      * Connects, with whatever handshake there is. Waits for it, for the connect time-out at the most. Called once, on a stream
      * that was opened to connect.

@@ -1,6 +1,7 @@
 package io.fizeau.transports.consensus;
 
 import java.util.Arrays;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -161,7 +162,7 @@ final class Entries {
         lengths[slot] = length;
         final UnsafeBuffer content = contents[slot];
         if (content.capacity() < length) {
-            final int grownBytes = Math.max(length, 2 * content.capacity());
+            final int grownBytes = BitUtil.findNextPositivePowerOfTwo(length);
             heapBytes += grownBytes - content.capacity();
             content.wrap(new byte[grownBytes]);
         }

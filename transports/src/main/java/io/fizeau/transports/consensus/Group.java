@@ -6,6 +6,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.layer.LayeredConnection;
+import io.fizeau.core.layer.Refusals;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
@@ -52,6 +53,8 @@ final class Group implements Members.Front {
     private final ConnectionHandler handler;
     final boolean isThreaded; // the transport calls by threads of its own, which may be kept waiting
     private final Members members;
+    private final Refusals.Tally tally = new Refusals.Tally();
+    private final LogMemory logMemory;
     final Optional<GroupTrace> trace;
     /** Distinguishes this cluster's logs from those of any other. */
     private final long clusterId = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
@@ -86,6 +89,7 @@ final class Group implements Members.Front {
         this.options = node.settings;
         this.settings = node.group;
         this.node = node;
+        this.logMemory = layer.newLogMemory(settings);
         this.below = node.below;
         this.context = node.context;
         this.handler = handler;
@@ -127,7 +131,7 @@ final class Group implements Members.Front {
             if (!processes.isEmpty()) {
                 members.start(this::restartProcesses);
             }
-            return listener;
+            return tally.around(listener);
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
@@ -319,6 +323,11 @@ final class Group implements Members.Front {
         context.errors().onError(error);
     }
 
+    /** See {@link LogMemory#reserve}. */
+    void reserveLogs(final int commandBytes) {
+        logMemory.reserve(commandBytes, settings.members() - processes.size());
+    }
+
     void add(final GroupConnection client) {
         proposing.add(client);
     }
@@ -361,6 +370,7 @@ final class Group implements Members.Front {
             isOver = true;
             open.forEach(GroupConnection::end);
         }
+        logMemory.close();
         members.close();
         trace.ifPresent(GroupTrace::close);
         processes.forEach(MemberProcess::close);
@@ -380,7 +390,8 @@ final class Group implements Members.Front {
 
     private GroupConnection newClient() {
         synchronized (members) {
-            final GroupConnection client = new GroupConnection(this, ++connected, settings, handler);
+            final GroupConnection client = new GroupConnection(
+                    this, ++connected, settings, handler, new Refusals(layer.name(), context, tally));
             clients.put(connected, client);
             open.add(client);
             return client;

@@ -1,6 +1,9 @@
 package io.fizeau.transports.consensus;
 
 import io.fizeau.core.layer.LayeredConnection;
+import io.fizeau.core.layer.Refusals;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -17,9 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class GroupConnection extends LayeredConnection {
     private static final int MASK = Sessions.WINDOW / 2 - 1;
     private static final long LOOK_MS = 100;
+    /** An estimate for the slots, without their content. */
+    private static final int STATE_BYTES = 10 << 10;
 
     private final Group group;
     private final int maxMessageBytes;
+    private final Refusals refusals;
+    private final MemoryAccount memory = new MemoryAccount();
     private final UnsafeBuffer[] messages = new UnsafeBuffer[MASK + 1];
     private final int[] lengths = new int[MASK + 1];
     private final boolean[] isCommitted = new boolean[MASK + 1];
@@ -31,14 +38,22 @@ final class GroupConnection extends LayeredConnection {
     private boolean isDelivering;
     private boolean hasFailed;
     private boolean isAwaited;
+    private volatile boolean isRejected; // the delivering thread
     private final AtomicBoolean isOver = new AtomicBoolean();
     private volatile @Nullable CloseReason ended;
 
-    GroupConnection(final Group group, final long id, final GroupSettings settings, final ConnectionHandler handler) {
+    GroupConnection(
+            final Group group,
+            final long id,
+            final GroupSettings settings,
+            final ConnectionHandler handler,
+            final Refusals refusals) {
         super(handler);
         this.maxMessageBytes = settings.maxCommandBytes();
         this.group = group;
         this.id = id;
+        this.refusals = refusals;
+        memory.charge(STATE_BYTES);
     }
 
     /** Other members and clients must be heard too, so that a message gets through. */
@@ -55,6 +70,26 @@ final class GroupConnection extends LayeredConnection {
     @Override
     public Delivery onMessage(
             final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
+        if (length > maxMessageBytes) {
+            return reject(
+                    connection,
+                    "a command has " + length + " bytes, and the limit is " + maxMessageBytes
+                            + ": give both ends the same layers");
+        }
+        try {
+            return onCommand(buffer, offset, length);
+        } catch (final MemoryBudget.ExceededException e) {
+            return reject(connection, e.getMessage());
+        }
+    }
+
+    private Delivery reject(final Connection connection, final @Nullable String reason) {
+        isRejected = true;
+        refusals.refuse(connection, reason);
+        return Delivery.CONSUMED;
+    }
+
+    private Delivery onCommand(final DirectBuffer buffer, final int offset, final int length) {
         if (group.isThreaded) {
             return awaitCommit(buffer, offset, length);
         }
@@ -94,13 +129,15 @@ final class GroupConnection extends LayeredConnection {
     }
 
     private void keep(final DirectBuffer buffer, final int offset, final int length) {
+        group.reserveLogs(length);
         final int slot = slot(received);
         UnsafeBuffer message = messages[slot];
         if (message == null) {
-            message = new UnsafeBuffer(new byte[length]);
+            message = new UnsafeBuffer(new byte[0]);
             messages[slot] = message;
-        } else if (message.capacity() < length) {
-            message.wrap(new byte[length]);
+        }
+        if (message.capacity() < length) {
+            message.wrap(memory.replace(message.byteArray(), length));
         }
         message.putBytes(0, buffer, offset, length);
         lengths[slot] = length;
@@ -229,6 +266,7 @@ final class GroupConnection extends LayeredConnection {
         }
         final CloseReason reason = closeReason(); // known before the transport has told it
         group.remove(this, id);
+        memory.close();
         try {
             handler().onClosed(this, reason == null ? CloseReason.LOCAL : reason);
         } catch (final RuntimeException | Error e) {
@@ -239,6 +277,9 @@ final class GroupConnection extends LayeredConnection {
     @Override
     public @Nullable CloseReason closeReason() {
         final CloseReason reason = super.closeReason();
+        if (isRejected && reason == CloseReason.LOCAL) {
+            return CloseReason.PROTOCOL_ERROR;
+        }
         return hasFailed && reason == CloseReason.LOCAL ? CloseReason.FAILED : reason;
     }
 

@@ -44,7 +44,7 @@ final class MicroRaft implements Replica {
 
     private static final int HEARTBEAT_S = 2;
     private static final int ELECTION_MS = 1_000;
-    private static final int COMMITS_BEFORE_SNAPSHOT = 50_000;
+    static final int COMMITS_BEFORE_SNAPSHOT = 50_000;
     private static final String GROUP = "fizeau";
 
     private final Member member;

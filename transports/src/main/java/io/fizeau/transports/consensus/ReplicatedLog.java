@@ -26,7 +26,7 @@ public abstract class ReplicatedLog implements Replica {
     public static final int NONE = -1;
 
     /** A member keeps so many windows of entries. A follower that is further behind gets a snapshot. */
-    private static final int KEPT_WINDOWS = 4;
+    static final int KEPT_WINDOWS = 4;
 
     /** What a member does. */
     public enum Role {

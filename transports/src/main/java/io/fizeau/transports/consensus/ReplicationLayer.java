@@ -91,6 +91,11 @@ public abstract class ReplicationLayer implements Layer {
         return below;
     }
 
+    /** Creates the memory reservation for the logs of one cluster. */
+    LogMemory newLogMemory(final GroupSettings settings) {
+        return new LogMemory.Ring(ReplicatedLog.KEPT_WINDOWS * settings.window());
+    }
+
     /** {@return whether members keep a log that can be in a file, and have quorums that can be chosen} */
     boolean isOwnProtocol() {
         return true;
@@ -205,6 +210,11 @@ public abstract class ReplicationLayer implements Layer {
         }
 
         @Override
+        LogMemory newLogMemory(final GroupSettings settings) {
+            return new LogMemory.Ring(settings.window());
+        }
+
+        @Override
         boolean isOwnProtocol() {
             return false;
         }
@@ -218,6 +228,11 @@ public abstract class ReplicationLayer implements Layer {
                     "microraft",
                     "a group listens, which is run by the library MicroRaft, for comparison with raft",
                     MicroRaft::new);
+        }
+
+        @Override
+        LogMemory newLogMemory(final GroupSettings settings) {
+            return new LogMemory.Compacted();
         }
 
         @Override

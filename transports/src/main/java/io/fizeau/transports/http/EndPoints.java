@@ -1,5 +1,7 @@
 package io.fizeau.transports.http;
 
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.transports.http.HttpListener.Refusals;
 import java.net.SocketAddress;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EndPoints {
     private static final int LIVENESSES = 3;
+    /** An estimate for Jetty's connection, parser and header cache. */
+    private static final int STATE_BYTES = 16 << 10;
 
     private final HttpOptions options;
     private final Refusals refusals;
@@ -39,6 +43,13 @@ final class EndPoints {
         watches.put(endPoint, watch);
         if (openCount.incrementAndGet() > options.maxConnections()) {
             watch.refuse("there are maxConnections=" + options.maxConnections() + " connections already");
+            endPoint.close();
+            return;
+        }
+        try {
+            watch.memory.admit(STATE_BYTES, 0);
+        } catch (final MemoryBudget.ExceededException e) {
+            watch.refuse(String.valueOf(e.getMessage()));
             endPoint.close();
         }
     }
@@ -80,6 +91,7 @@ final class EndPoints {
     /** One network connection. */
     final class Watch {
         private final EndPoint endPoint;
+        private final MemoryAccount memory = new MemoryAccount();
         private final @Nullable SocketAddress peer;
         private final Set<ServerSession> bound = ConcurrentHashMap.newKeySet(0);
         private volatile long heardNs = System.nanoTime(); // whoever handles its requests, as the next one
@@ -165,6 +177,7 @@ final class EndPoints {
         }
 
         private void closed() {
+            memory.close();
             final Connection connection = endPoint.getConnection();
             hasSpoken = connection instanceof HTTP2Connection || hasSpoken(connection);
             isClosed = true;

@@ -5,6 +5,7 @@ import static org.eclipse.jetty.http.HttpStatus.HTTP_VERSION_NOT_SUPPORTED_505;
 import static org.eclipse.jetty.http.HttpStatus.METHOD_NOT_ALLOWED_405;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.transports.framing.Framing;
 import io.fizeau.transports.framing.ReceiveBuffer;
@@ -189,10 +190,16 @@ final class Front extends Handler.Abstract.NonBlocking {
                 return;
             }
             final EndPoints.Watch watch = endPoints.of(request);
-            final ServerSession session = watch == null
-                    ? null
-                    : sessions.add(HostPort.of((InetSocketAddress) Objects.requireNonNull(
-                            request.getConnectionMetaData().getRemoteSocketAddress())));
+            final ServerSession session;
+            try {
+                session = watch == null
+                        ? null
+                        : sessions.add(HostPort.of((InetSocketAddress) Objects.requireNonNull(
+                                request.getConnectionMetaData().getRemoteSocketAddress())));
+            } catch (final MemoryBudget.ExceededException e) {
+                refuse(Protocol.FULL, String.valueOf(e.getMessage()));
+                return;
+            }
             if (watch == null || session == null) {
                 refuse(
                         Protocol.FULL,

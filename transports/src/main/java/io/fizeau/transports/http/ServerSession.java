@@ -1,6 +1,7 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -26,6 +27,7 @@ final class ServerSession extends LivingConnection {
     private final Lifecycle life;
     private final FrameReader reader;
     private final Outgoing outgoing;
+    final MemoryAccount memory = new MemoryAccount();
     private final ReceiveBuffer in = ReceiveBuffer.onHeap(0).budgeted();
     private final BufferTrimmer need = new BufferTrimmer(); // whoever has the turn, as the next one
     private int broughtBytes;
@@ -135,6 +137,7 @@ final class ServerSession extends LivingConnection {
     }
 
     private void release() {
+        memory.close();
         in.close();
         outgoing.close();
         sessions.forget(this, life.closeReason());

@@ -1,6 +1,8 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.memory.BufferLease;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.NodeContext;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Sessions {
     private static final int NAME_RANDOM_BYTES = 16;
     private static final int REMEMBERED = 1024;
+    /** An estimate for a session and its initial receive buffer. */
+    private static final int STATE_BYTES = 6 << 10;
 
     private final HttpOptions options;
     private final ConnectionHandler handler;
@@ -34,7 +38,7 @@ final class Sessions {
         this.context = context;
     }
 
-    /** Makes one, which is not open yet; null if there are as many as may be. */
+    /** Makes one, which is not open yet; null if there are as many as may be. Throws {@link MemoryBudget.ExceededException} if the budget is exhausted. */
     @Nullable
     ServerSession add(final Address remote) {
         if (!isAccepting || byName.size() >= options.maxSessions()) {
@@ -44,6 +48,7 @@ final class Sessions {
         random.nextBytes(bytes);
         final String name = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         final ServerSession session = new ServerSession(this, options, name, remote, handler);
+        session.memory.admit(STATE_BYTES, 2L * BufferLease.UNCOUNTED_BYTES);
         byName.put(name, session);
         opened.incrementAndGet();
         return session;

@@ -1,6 +1,8 @@
 package io.fizeau.transports.inproc;
 
 import io.fizeau.core.address.Channel;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
@@ -123,13 +125,23 @@ final class InprocConnection extends PolledConnection {
         private static final int MESSAGES_A_RING = 8;
 
         private final Channel address;
+        private final MemoryAccount memory = new MemoryAccount();
         private final OneToOneRingBuffer toListener;
         private final OneToOneRingBuffer toConnector;
 
         private volatile boolean isListenerGone; // by the listening end
         private volatile boolean isConnectorGone; // by the connecting end
 
+        /** Creates the link of a connection that never opens. Its rings are minimal and are not counted. */
+        InprocLink(final Channel address) {
+            this.address = address;
+            this.toListener = newRing(Long.BYTES);
+            this.toConnector = toListener;
+        }
+
+        /** Throws {@link MemoryBudget.ExceededException} if the budget cannot hold the rings. */
         InprocLink(final Channel address, final int maxMessageBytes) {
+            memory.admit(0, 2L * ringBytes(maxMessageBytes));
             this.address = address;
             this.toListener = newRing(maxMessageBytes);
             this.toConnector = newRing(maxMessageBytes);
@@ -153,10 +165,17 @@ final class InprocConnection extends PolledConnection {
             } else {
                 isConnectorGone = true;
             }
+            if (isListenerGone && isConnectorGone) {
+                memory.close();
+            }
+        }
+
+        private static int ringBytes(final int maxMessageBytes) {
+            return BitUtil.findNextPositivePowerOfTwo(MESSAGES_A_RING * maxMessageBytes);
         }
 
         private static OneToOneRingBuffer newRing(final int maxMessageBytes) {
-            final int capacity = BitUtil.findNextPositivePowerOfTwo(MESSAGES_A_RING * maxMessageBytes);
+            final int capacity = ringBytes(maxMessageBytes);
             return new OneToOneRingBuffer(new UnsafeBuffer(BufferUtil.allocateDirectAligned(
                     capacity + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
         }

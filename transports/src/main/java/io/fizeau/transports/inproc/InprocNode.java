@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -41,8 +42,8 @@ final class InprocNode extends PollingNode {
         final Channel channel = requireInproc(address);
         requireOpen();
         final @Nullable InprocLink link = InprocListener.connect(channel, maxMessageBytes());
-        final InprocConnection connection = new InprocConnection(
-                this, link == null ? new InprocLink(channel, maxMessageBytes()) : link, false, handler);
+        final InprocConnection connection =
+                new InprocConnection(this, link == null ? new InprocLink(channel) : link, false, handler);
         if (!add(connection)) {
             throw closed();
         }
@@ -79,7 +80,7 @@ final class InprocNode extends PollingNode {
                 + "inproc:name#stream, for example inproc:orders#1");
     }
 
-    /** A name in this JVM, and the links that wait there to be accepted. Only a node of this transport can come: none is refused. */
+    /** A name in this JVM, and the links that wait there to be accepted. */
     private static final class InprocListener extends PolledListener {
         private static final ConcurrentMap<Channel, InprocListener> NAMES = new ConcurrentHashMap<>();
 
@@ -105,14 +106,25 @@ final class InprocNode extends PollingNode {
         /**
          * Asks for a connection.
          *
-         * @return the link, or null if nobody listens there with the same longest message.
+         * @return the link, or null if nobody listens there with the same longest message, or the memory budget is exhausted.
          */
         static @Nullable InprocLink connect(final Channel address, final int maxMessageBytes) {
             final InprocListener listener = NAMES.get(address);
             if (listener == null || listener.node.maxMessageBytes() != maxMessageBytes) {
                 return null;
             }
-            final InprocLink link = new InprocLink(address, maxMessageBytes);
+            final InprocLink link;
+            try {
+                link = new InprocLink(address, maxMessageBytes);
+            } catch (final MemoryBudget.ExceededException e) {
+                listener.onRejected();
+                listener.node
+                        .context()
+                        .errors()
+                        .onError(new TransportException(
+                                NextStep.GO_ON, "inproc refused a peer at " + address.text() + ": " + e.getMessage()));
+                return null;
+            }
             listener.waiting.add(link);
             if (listener.isClosed) {
                 // It may have turned everybody away before this one came.

@@ -1,5 +1,6 @@
 package io.fizeau.transports.layer;
 
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.transports.layer.NodeSecrets.ConnectionSecrets;
 import io.fizeau.transports.layer.SealLayer.Sealing;
 import java.util.Arrays;
@@ -51,7 +52,7 @@ final class AcceptingHandshake extends Handshake {
             return super.open(header, encoded, offset, length, message);
         }
         for (final Candidate candidate : other == null ? new Candidate[] {last} : new Candidate[] {last, other}) {
-            final Unsealer unsealer = candidate.unsealer(sealing);
+            final Unsealer unsealer = candidate.unsealer(sealing, memory);
             if (unsealer.open(header, encoded, offset, length, message) == Unsealer.Outcome.OPENED) {
                 prove(candidate);
                 return Unsealer.Outcome.OPENED;
@@ -107,7 +108,7 @@ final class AcceptingHandshake extends Handshake {
         last = candidate;
         other = null;
         say(candidate.reply);
-        agree(candidate.secrets.toConnecting, candidate.unsealer(sealing));
+        agree(candidate.secrets.toConnecting, candidate.unsealer(sealing, memory));
     }
 
     /**
@@ -131,8 +132,8 @@ final class AcceptingHandshake extends Handshake {
         }
 
         /** What opens his messages: the same at each call. */
-        Unsealer unsealer(final Sealing sealing) {
-            final Unsealer made = unsealer == null ? new Unsealer(sealing, secrets.toAccepting) : unsealer;
+        Unsealer unsealer(final Sealing sealing, final MemoryAccount memory) {
+            final Unsealer made = unsealer == null ? new Unsealer(sealing, secrets.toAccepting, memory) : unsealer;
             unsealer = made;
             return made;
         }

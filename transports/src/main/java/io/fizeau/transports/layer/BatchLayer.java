@@ -6,6 +6,8 @@ import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.layer.LayeredConnection;
 import io.fizeau.core.layer.Refusals;
 import io.fizeau.core.layer.Refusals.Tally;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
@@ -215,9 +217,10 @@ public final class BatchLayer extends NamedLayer {
 
         private final BatchNode node;
         private final Refusals refusals;
-        private volatile boolean isRefused; // the delivering thread
+        private volatile boolean isRefused; // the delivering or the sending thread
         private final ReentrantLock lock = new ReentrantLock();
-        private final UnsafeBuffer batch;
+        private final MemoryAccount memory = new MemoryAccount();
+        private final UnsafeBuffer batch = new UnsafeBuffer(new byte[0]);
         private int held; // bytes
         private long dueNs;
         private boolean isListed; // under the node's lock
@@ -231,7 +234,6 @@ public final class BatchLayer extends NamedLayer {
             super(handler);
             this.node = node;
             this.refusals = new Refusals("batch", node.context, tally);
-            this.batch = new UnsafeBuffer(new byte[node.batchBytes]);
         }
 
         @Override
@@ -252,6 +254,16 @@ public final class BatchLayer extends NamedLayer {
             if (state != ConnectionState.OPEN || length > maxMessageBytes()) {
                 return refused(state);
             }
+            try {
+                return append(to, buffer, offset, length);
+            } catch (final MemoryBudget.ExceededException e) {
+                isRefused = true;
+                refusals.refuse(to, e.getMessage());
+                return SendStatus.CLOSED;
+            }
+        }
+
+        private SendStatus append(final Connection to, final DirectBuffer buffer, final int offset, final int length) {
             final boolean isFirst;
             lock.lock();
             try {
@@ -262,7 +274,7 @@ public final class BatchLayer extends NamedLayer {
                     }
                 }
                 if (batch.capacity() < LENGTH_BYTES + length) {
-                    batch.wrap(new byte[LENGTH_BYTES + length]);
+                    batch.wrap(memory.replace(batch.byteArray(), Math.max(node.batchBytes, LENGTH_BYTES + length)));
                 }
                 batch.putInt(held, length, ByteOrder.LITTLE_ENDIAN);
                 batch.putBytes(held + LENGTH_BYTES, buffer, offset, length);
@@ -376,6 +388,7 @@ public final class BatchLayer extends NamedLayer {
 
         @Override
         public void onClosed(final Connection connection, final CloseReason reason) {
+            memory.close();
             super.onClosed(connection, translate(reason));
         }
 

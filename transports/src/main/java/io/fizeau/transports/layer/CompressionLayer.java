@@ -9,6 +9,7 @@ import io.fizeau.core.layer.Decoded;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
@@ -77,6 +78,16 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         /** {@return the length of the message} @throws IOException if it is none, or is longer than there is room. */
         int decompress(byte[] compressed, int length, byte[] to, int room) throws IOException;
 
+        /** Returns an upper bound of the native memory that compression of such a message retains, in bytes. */
+        default long compressorBytes(final int messageBytes) {
+            return 0;
+        }
+
+        /** Returns an upper bound of the native memory that decompression retains, in bytes. */
+        default long decompressorBytes() {
+            return 0;
+        }
+
         @Override
         default void close() {}
     }
@@ -90,6 +101,7 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         private final Method method;
         private final int longestBytes;
         private final Decoded refused;
+        private final MemoryAccount memory = new MemoryAccount();
         private final Object sending = new Object();
         private final Object receiving = new Object();
         private boolean isClosed; // under both
@@ -99,9 +111,11 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         private byte[] outcome = new byte[0];
         private byte @Nullable [] target; // where the outcome was written to, until it is accepted
         private int encodedBytes;
+        private long compressorBytes;
 
         private byte[] arrived = new byte[0];
         private byte[] opened = new byte[0];
+        private boolean isDecompressorReserved;
         private String complaint = "";
 
         Compression(final Method method, final int longestBytes, final Decoded refused) {
@@ -117,8 +131,7 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
                 return encodedBytes; // the transport did not take it the first time
             }
             if (outcome.length == 0 || message.capacity() < length) {
-                message.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(Math.max(1, length))]);
-                outcome = new byte[method.longest(message.capacity())];
+                growCompressor(BitUtil.findNextPositivePowerOfTwo(Math.max(1, length)));
             }
             from.getBytes(offset, message, 0, length);
             messageBytes = length;
@@ -135,6 +148,16 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
             }
             target = to.byteArray();
             return encodedBytes;
+        }
+
+        private void growCompressor(final int capacityBytes) {
+            final long neededBytes = method.compressorBytes(capacityBytes);
+            if (neededBytes > compressorBytes) {
+                memory.reserve(0, neededBytes - compressorBytes);
+                compressorBytes = neededBytes;
+            }
+            outcome = memory.replace(outcome, Math.max(outcome.length, method.longest(capacityBytes)));
+            message.wrap(memory.ensureCapacity(message.byteArray(), capacityBytes));
         }
 
         private int compress(final int length) {
@@ -182,8 +205,12 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
                         + " bytes once it is decompressed," + " and the longest has " + longestBytes);
             }
             final int compressedBytes = length - HEADER_BYTES;
-            arrived = withRoom(arrived, compressedBytes);
-            opened = withRoom(opened, original);
+            if (!isDecompressorReserved) {
+                memory.reserve(0, method.decompressorBytes());
+                isDecompressorReserved = true;
+            }
+            arrived = memory.ensureCapacity(arrived, compressedBytes);
+            opened = memory.ensureCapacity(opened, original);
             encoded.getBytes(offset + HEADER_BYTES, arrived, 0, compressedBytes);
             try {
                 synchronized (receiving) {
@@ -199,10 +226,6 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
             }
             decoded.wrap(opened, 0, original);
             return Decoded.MESSAGE;
-        }
-
-        private static byte[] withRoom(final byte[] array, final int length) {
-            return array.length >= length ? array : new byte[BitUtil.findNextPositivePowerOfTwo(length)];
         }
 
         private Decoded refuse(final String why) {
@@ -222,6 +245,7 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
                     if (!isClosed) {
                         isClosed = true;
                         method.close();
+                        memory.close();
                     }
                 }
             }
@@ -298,6 +322,15 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
     /** Its memory lies outside the heap, and is taken with the first message in each direction. */
     private static final class ZstdMethod implements Method {
+        // zstd-jni does not expose ZSTD_sizeof_CCtx and ZSTD_sizeof_DCtx. These bounds cover them in libzstd 1.5.
+        private static final int MAX_FAST_LEVEL = 2;
+        private static final int FAST_CONTEXT_BYTES = 48 << 10;
+        private static final int CONTEXT_BYTES = 224 << 10;
+        private static final int MAX_FAST_TABLE_BYTES = 1 << 20;
+        private static final int MAX_TABLE_BYTES = 96 << 20;
+        private static final int TABLE_BYTES_PER_WINDOW_BYTE = 26;
+        private static final int DECOMPRESSOR_BYTES = 128 << 10;
+
         private final int level;
         private final byte[] dictionary;
         private @Nullable ZstdCompressCtx compressor;
@@ -311,6 +344,21 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         @Override
         public int longest(final int messageBytes) {
             return Math.toIntExact(Zstd.compressBound(messageBytes));
+        }
+
+        @Override
+        public long compressorBytes(final int messageBytes) {
+            final long tableBytes = TABLE_BYTES_PER_WINDOW_BYTE
+                    * BitUtil.findNextPositivePowerOfTwo((long) messageBytes + dictionary.length);
+            final long contextBytes = level != 0 && level <= MAX_FAST_LEVEL // 0 selects the default, level 3
+                    ? FAST_CONTEXT_BYTES + Math.min(tableBytes, MAX_FAST_TABLE_BYTES)
+                    : CONTEXT_BYTES + Math.min(tableBytes, MAX_TABLE_BYTES);
+            return dictionary.length == 0 ? contextBytes : 2 * contextBytes + dictionary.length;
+        }
+
+        @Override
+        public long decompressorBytes() {
+            return (long) DECOMPRESSOR_BYTES + dictionary.length;
         }
 
         @Override
@@ -383,11 +431,26 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
         private static final int BLOCK_BYTES = 16 << 10;
 
-        private final Deflater deflater;
-        private final Inflater inflater = new Inflater(true);
+        // From zlib's zconf.h, for windowBits 15 and memLevel 8, plus the stream state.
+        private static final int DEFLATER_BYTES = 264 << 10;
+        private static final int INFLATER_BYTES = 40 << 10;
+
+        private final int level;
+        private @Nullable Deflater deflater; // created on first use, as is the inflater
+        private @Nullable Inflater inflater;
 
         DeflateMethod(final int level) {
-            this.deflater = new Deflater(level, true);
+            this.level = level;
+        }
+
+        @Override
+        public long compressorBytes(final int messageBytes) {
+            return DEFLATER_BYTES;
+        }
+
+        @Override
+        public long decompressorBytes() {
+            return INFLATER_BYTES;
         }
 
         @Override
@@ -397,6 +460,9 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
         @Override
         public int compress(final byte[] message, final int length, final byte[] to) {
+            if (deflater == null) {
+                deflater = new Deflater(level, true);
+            }
             deflater.reset();
             deflater.setInput(message, 0, length);
             deflater.finish();
@@ -407,6 +473,9 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         @Override
         public int decompress(final byte[] compressed, final int length, final byte[] to, final int room)
                 throws IOException {
+            if (inflater == null) {
+                inflater = new Inflater(true);
+            }
             inflater.reset();
             inflater.setInput(compressed, 0, length);
             try {
@@ -422,8 +491,12 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
         @Override
         public void close() {
-            deflater.end();
-            inflater.end();
+            if (deflater != null) {
+                deflater.end();
+            }
+            if (inflater != null) {
+                inflater.end();
+            }
         }
     }
 }

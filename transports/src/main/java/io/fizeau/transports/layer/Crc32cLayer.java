@@ -7,6 +7,7 @@ import io.fizeau.core.layer.TransformSource;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
@@ -86,9 +87,9 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
         private static final int CHUNK_BYTES = 4 << 10;
 
         private final CRC32C crc = new CRC32C();
-        private final View first = new View();
-        private final View second = new View();
-        private View older = first;
+        // Weak, because the transport may return the memory to the budget.
+        private WeakReference<View> newer = new WeakReference<>(null);
+        private WeakReference<View> older = newer;
         private byte @Nullable [] chunk;
 
         /** The checksum of some bytes. */
@@ -109,17 +110,18 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
 
         @SuppressWarnings("ReferenceEquality") // which memory it is, not what it holds
         private ByteBuffer viewOf(final ByteBuffer memory) {
-            if (memory == first.memory) {
+            final View first = newer.get();
+            if (first != null && memory == first.memory) {
                 return first.bytes;
             }
-            if (memory == second.memory) {
+            final View second = older.get();
+            if (second != null && memory == second.memory) {
                 return second.bytes;
             }
-            final View replaced = older;
-            replaced.memory = memory;
-            replaced.bytes = memory.duplicate().clear();
-            older = replaced == first ? second : first;
-            return replaced.bytes;
+            final View view = new View(memory, memory.duplicate().clear());
+            older = newer;
+            newer = new WeakReference<>(view);
+            return view.bytes;
         }
 
         /** Memory that is known by its address only. A copy of a few KiB stays in the first-level cache. */
@@ -138,9 +140,6 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
         }
 
         /** A buffer, and its bytes with a position of our own. */
-        private static final class View {
-            private @Nullable ByteBuffer memory;
-            private ByteBuffer bytes = ByteBuffer.allocate(0);
-        }
+        private record View(ByteBuffer memory, ByteBuffer bytes) {}
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.transports.layer;
 
 import io.fizeau.core.layer.Opening;
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.transports.layer.NodeSecrets.ConnectionSecrets;
 import io.fizeau.transports.layer.NodeSecrets.Hkdf;
 import io.fizeau.transports.layer.SealLayer.Sealing;
@@ -35,6 +36,7 @@ abstract class Handshake implements Opening {
 
     private final NodeSecrets secrets;
     final Sealing sealing;
+    final MemoryAccount memory = new MemoryAccount();
     private final byte[] transcript = new byte[HELLO_BYTES + REPLY_BYTES - Hkdf.BYTES];
     private byte[] said = new byte[0];
     private String complaint = "";
@@ -162,7 +164,7 @@ abstract class Handshake implements Opening {
     }
 
     void agree(final byte[] outgoing, final Unsealer incoming) {
-        sealer = new Sealer(sealing, outgoing);
+        sealer = new Sealer(sealing, outgoing, memory);
         unsealer = incoming;
     }
 

@@ -119,7 +119,7 @@ abstract class SealLayer extends NamedLayer implements TransformLayer {
                 return refuseForeign();
             }
             agreed = derived;
-            agree(derived.toAccepting, new Unsealer(sealing, derived.toConnecting));
+            agree(derived.toAccepting, new Unsealer(sealing, derived.toConnecting, memory));
             say(signed(finish(), derived.finishKey));
             return Step.SAY_AND_OPEN;
         }
@@ -179,6 +179,11 @@ abstract class SealLayer extends NamedLayer implements TransformLayer {
         @Override
         public @Nullable String complaint() {
             return isHearing ? handshake.complaint() : complaint;
+        }
+
+        @Override
+        public void close() {
+            handshake.memory.close();
         }
 
         private Decoded refuse(final String why) {

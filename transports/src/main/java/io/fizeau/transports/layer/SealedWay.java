@@ -1,5 +1,6 @@
 package io.fizeau.transports.layer;
 
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.transports.layer.NodeSecrets.Hkdf;
 import io.fizeau.transports.layer.SealLayer.SealLimits;
 import io.fizeau.transports.layer.SealLayer.Sealing;
@@ -8,7 +9,6 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
-import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /** One direction of a connection, at either end: the key of each epoch, and the cipher. Not thread-safe. */
@@ -16,6 +16,7 @@ abstract class SealedWay {
     private static final int LEAST_BYTES = 256;
 
     final SealLimits limits;
+    final MemoryAccount memory;
 
     /** Of the epoch that the messages have reached. */
     EpochKey key;
@@ -37,8 +38,10 @@ abstract class SealedWay {
      * @param mode the cipher's, to encrypt or to decrypt.
      * @param sealing how the node seals.
      * @param secret the secret of the direction.
+     * @param memory the account of the connection.
      */
-    SealedWay(final int mode, final Sealing sealing, final byte[] secret) {
+    SealedWay(final int mode, final Sealing sealing, final byte[] secret, final MemoryAccount memory) {
+        this.memory = memory;
         this.mode = mode;
         this.suite = sealing.suite();
         this.limits = sealing.limits();
@@ -89,10 +92,8 @@ abstract class SealedWay {
     }
 
     /** The array, or a longer one if it is too short. */
-    static byte[] withRoom(final byte[] array, final int length) {
-        return array.length >= length
-                ? array
-                : new byte[BitUtil.findNextPositivePowerOfTwo(Math.max(LEAST_BYTES, length))];
+    byte[] withRoom(final byte[] array, final int length) {
+        return memory.ensureCapacity(array, Math.max(LEAST_BYTES, length));
     }
 
     /** The key and the nonces for the messages of one epoch of one direction. Not thread-safe: the nonce is one array. */

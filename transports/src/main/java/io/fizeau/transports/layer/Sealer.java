@@ -2,6 +2,7 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
+import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.transports.layer.SealLayer.Sealing;
 import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
@@ -16,8 +17,8 @@ import org.agrona.MutableDirectBuffer;
 final class Sealer extends SealedWay {
     private long number;
 
-    Sealer(final Sealing sealing, final byte[] secret) {
-        super(Cipher.ENCRYPT_MODE, sealing, secret);
+    Sealer(final Sealing sealing, final byte[] secret, final MemoryAccount memory) {
+        super(Cipher.ENCRYPT_MODE, sealing, secret, memory);
     }
 
     int seal(final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {

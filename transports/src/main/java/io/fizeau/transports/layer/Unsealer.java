@@ -1,5 +1,7 @@
 package io.fizeau.transports.layer;
 
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.transports.layer.SealLayer.Sealing;
 import java.security.GeneralSecurityException;
 import javax.crypto.Cipher;
@@ -24,8 +26,8 @@ final class Unsealer extends SealedWay {
     private @Nullable EpochKey before;
     private byte[] plain = new byte[0];
 
-    Unsealer(final Sealing sealing, final byte[] secret) {
-        super(Cipher.DECRYPT_MODE, sealing, secret);
+    Unsealer(final Sealing sealing, final byte[] secret, final MemoryAccount memory) {
+        super(Cipher.DECRYPT_MODE, sealing, secret, memory);
     }
 
     Outcome open(
@@ -43,7 +45,12 @@ final class Unsealer extends SealedWay {
             return Outcome.REPEATED;
         }
         final EpochKey used = known(limits.epochOf(number));
-        plain = withRoom(plain, sealedBytes);
+        if (plain.length < sealedBytes) {
+            final long oldBytes = MemoryBudget.arrayBytes(plain.length);
+            plain = withRoom(plain, sealedBytes);
+            // An AEAD cipher may buffer the ciphertext and retain that buffer; the JDK's ChaCha20-Poly1305 does.
+            memory.reserve(MemoryBudget.arrayBytes(plain.length) - oldBytes, 0);
+        }
         final int plainBytes;
         try {
             plainBytes = apply(used, header, encoded, offset + Wire.HEADER_BYTES, sealedBytes, plain, 0);

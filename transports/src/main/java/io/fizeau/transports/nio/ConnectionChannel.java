@@ -18,6 +18,11 @@ import java.nio.channels.SocketChannel;
  *     path allocates nothing where that can be had.
  */
 public interface ConnectionChannel {
+    /** Returns an estimate of the heap bytes that the channel retains, for the memory budget. */
+    default int stateBytes() {
+        return 0;
+    }
+
     /**
      * Moves on the handshake before the first bytes. Called when the socket is connected, and then whenever there may be
      * something to read or room to write, until it is finished. Does not block.

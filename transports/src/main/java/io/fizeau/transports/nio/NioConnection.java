@@ -3,6 +3,9 @@ package io.fizeau.transports.nio;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
+import io.fizeau.core.memory.BufferLease;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -28,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * {@code volatile} belong to the driving thread, the sender to the sending one.
  */
 final class NioConnection extends LivingConnection implements Selected {
+    /** An estimate for the socket and the objects of a connection. */
+    private static final long STATE_BYTES = 2 << 10;
+
+    private final MemoryAccount memory = new MemoryAccount();
     private final NioNode node;
     private final SocketChannel socket;
     private final ConnectionChannel channel;
@@ -71,6 +78,17 @@ final class NioConnection extends LivingConnection implements Selected {
         final StreamFraming.Halves halves = stack.framing().halves(this, handler, life, listener != null);
         this.sender = new NioSender(channel, halves.writer(), life, stack, this::onStalled, this::refuse);
         this.receiver = new NioReceiver(this, channel, halves.reader(), life, sender, node.shared, progress);
+    }
+
+    /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
+    boolean admit() {
+        try {
+            memory.admit(STATE_BYTES + channel.stateBytes(), 2L * BufferLease.UNCOUNTED_BYTES);
+            return true;
+        } catch (final MemoryBudget.ExceededException e) {
+            refuse(PeerRefusedException.ofMemory(e));
+            return false;
+        }
     }
 
     void registered(final SelectionKey selectionKey) {
@@ -328,6 +346,7 @@ final class NioConnection extends LivingConnection implements Selected {
     }
 
     private void release() {
+        memory.close();
         if (listener != null && life.closeReason() == CloseReason.PROTOCOL_ERROR) {
             // Before the peer can see its end, so that whoever sees it finds it counted.
             listener.onRejected();
@@ -340,6 +359,7 @@ final class NioConnection extends LivingConnection implements Selected {
         }
         receiver.close();
         sender.close();
+        node.unfinished.onClosed();
         node.forget(this);
     }
 

@@ -240,6 +240,9 @@ final class NioNode implements Node {
             final Address peer = stack.family().peerOf(socket, listener.address());
             stack.family().configure(socket);
             final NioConnection connection = register(socket, SelectionKey.OP_READ, peer, listener.handler(), listener);
+            if (!connection.admit()) {
+                return;
+            }
             opening.add(connection);
             // Its first bytes may have come already.
             turns.queue(connection, false);

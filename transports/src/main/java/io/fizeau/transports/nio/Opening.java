@@ -58,6 +58,7 @@ final class Opening {
         private final List<NioConnection> connections = new ArrayList<>();
         private final long lookNs;
         private long lookedNs = System.nanoTime();
+        private volatile boolean hasClosed; // set by any thread
 
         Unfinished(final long timeoutNs) {
             this.lookNs = MessageProgress.lookNs(timeoutNs);
@@ -67,11 +68,17 @@ final class Opening {
             connections.add(connection);
         }
 
+        /** Requests a sweep, so that this list does not retain buffers that have left the budget. By any thread. */
+        void onClosed() {
+            hasClosed = true;
+        }
+
         /** Ends those that stand still, and forgets those that have come to an end. */
         void expire(final long nowNs) {
-            if (connections.isEmpty() || nowNs - lookedNs < lookNs) {
+            if (connections.isEmpty() || (!hasClosed && nowNs - lookedNs < lookNs)) {
                 return;
             }
+            hasClosed = false;
             lookedNs = nowNs;
             connections.removeIf(connection -> connection.expireMessage(nowNs));
         }

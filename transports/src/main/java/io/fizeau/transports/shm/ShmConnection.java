@@ -1,6 +1,8 @@
 package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
@@ -16,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** One end of a connection's rings. One thread may send while another delivers; they share nothing but the life. */
 final class ShmConnection extends PolledConnection {
+    /** An estimate for the objects of a connection. The connecting process allocates the rings. */
+    private static final int STATE_BYTES = 4 << 10;
+
+    private final MemoryAccount memory = new MemoryAccount();
     private final ShmNode node;
     private final Rings rings;
     private final Use sending;
@@ -214,8 +220,21 @@ final class ShmConnection extends PolledConnection {
         }
     }
 
+    /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
+    boolean admit() {
+        try {
+            memory.admit(STATE_BYTES, 0);
+            return true;
+        } catch (final MemoryBudget.ExceededException e) {
+            node.reportRefused("a peer", remoteAddress(), e.getMessage());
+            life.close(CloseReason.PROTOCOL_ERROR);
+            return false;
+        }
+    }
+
     @Override
     protected void release() {
+        memory.close();
         if (listener != null && closeReason() == CloseReason.PROTOCOL_ERROR) {
             listener.onRejected();
         }

@@ -137,7 +137,7 @@ final class ShmNode extends PollingNode {
     void accepted(final ShmListener listener, final Rings rings, final ProcessWatch watch) {
         final ShmConnection connection =
                 new ShmConnection(this, rings, watch, listener.address(), listener.handler(), listener, null);
-        if (add(connection)) {
+        if (add(connection) && connection.admit()) {
             listener.onAccepted();
             connection.accept();
         }

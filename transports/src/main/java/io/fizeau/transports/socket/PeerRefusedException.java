@@ -58,9 +58,7 @@ public final class PeerRefusedException extends IOException {
      * @return a new exception.
      */
     public static PeerRefusedException ofMemory(final MemoryBudget.ExceededException exceeded) {
-        return new PeerRefusedException(
-                exceeded.getMessage() + ": give the process more, or use a smaller maxMessage or fewer connections",
-                exceeded);
+        return new PeerRefusedException(String.valueOf(exceeded.getMessage()), exceeded);
     }
 
     /**

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * for a peer that does not answer.
  */
 final class TlsStream implements BlockingStream {
+    /** The session, the ciphers and the record buffers of an SSLSocket. */
+    private static final int STATE_BYTES = 64 << 10;
+
     /** How long a close may take to tell the peer. */
     private static final long GOODBYE_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -52,6 +55,11 @@ final class TlsStream implements BlockingStream {
         this.tcp = tcp;
         this.contexts = contexts;
         this.connectTimeoutNs = connectTimeoutNs;
+    }
+
+    @Override
+    public int stateBytes() {
+        return STATE_BYTES;
     }
 
     @Override

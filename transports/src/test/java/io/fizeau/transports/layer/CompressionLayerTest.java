@@ -7,6 +7,7 @@ import com.github.luben.zstd.ZstdDictTrainer;
 import io.fizeau.core.layer.Decoded;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Settings;
@@ -22,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CompressionLayerTest {
@@ -132,6 +134,22 @@ class CompressionLayerTest {
         final Path other = Files.writeString(folder.resolve("text"), "no dictionary");
         assertThatThrownBy(() -> open("zstd", Map.of("dictionary", other.toString())))
                 .hasMessageContaining("zstd --train");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zstd, 30000, 95000", "deflate, 262144, 32768"})
+    void shouldCountNativeContextsUntilClosed(
+            final String name, final long compressorBytes, final long decompressorBytes) {
+        final MemoryBudget offHeap = MemoryBudget.ofProcess(true);
+        final long baselineBytes = offHeap.usedBytes();
+        try (Transform transform = open(name, Map.of())) {
+            final int length = transform.encode(TEXT, 0, TEXT.capacity(), sent);
+            final long usedBytes = offHeap.usedBytes();
+            assertThat(usedBytes - baselineBytes).isGreaterThan(compressorBytes);
+            transform.decode(sent, 0, length, received);
+            assertThat(offHeap.usedBytes() - usedBytes).isGreaterThan(decompressorBytes);
+        }
+        assertThat(offHeap.usedBytes()).isEqualTo(baselineBytes);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fizeau.transports.datagram.session;
 
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
@@ -47,7 +48,7 @@ public record SessionSettings(
      */
     public long receivingBytes() {
         return (long) kind.keptWindows() * BitUtil.findNextPositivePowerOfTwo(windowDatagrams) * maxDatagramBytes
-                + (kind.fragments() ? maxMessageBytes : 0);
+                + (kind.fragments() ? MemoryBudget.arrayBytes(maxMessageBytes) : 0);
     }
 
     /**

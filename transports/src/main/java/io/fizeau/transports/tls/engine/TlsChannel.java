@@ -21,6 +21,9 @@ import javax.net.ssl.SSLException;
  * itself believes in no longer record and no longer handshake message than the standard allows.
  */
 final class TlsChannel implements ConnectionChannel {
+    /** The engine with its session and ciphers. */
+    private static final int STATE_BYTES = 8 << 10;
+
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
     /**
      * How much a client may say without a byte of a message in it, some forty requests for new keys: the JDK's engine answers each
@@ -61,6 +64,11 @@ final class TlsChannel implements ConnectionChannel {
         this.plain = plain;
         this.output = new TlsOutput(socket, engine, outgoing);
         this.isOneThread = isOneThread;
+    }
+
+    @Override
+    public int stateBytes() {
+        return STATE_BYTES;
     }
 
     @Override
