@@ -47,7 +47,7 @@ class MemoryBudgetIT {
     /** The flood goes on without a response after this time: datagrams get lost, and sends get back pressure. */
     private static final Duration RESPONSE_WAIT = Duration.ofMillis(100);
 
-    private static final int HEAP_MIB = 64;
+    private static final int HEAP_MIB = 40;
     private static final int FLOOD_PEERS = 40;
     private static final int SMALL_BYTES = 32;
     private static final int MAX_MESSAGES = 64;

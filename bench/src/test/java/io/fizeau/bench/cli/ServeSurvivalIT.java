@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class ServeSurvivalIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on processor \\d+)?, stop with");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(6);
     private static final int MESSAGE_BYTES = 1 << 20;
@@ -105,7 +105,7 @@ class ServeSurvivalIT {
                 peers.add(peer);
                 write(peer, bytes.rewind());
             }
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> !serve.handle().isAlive() || serve.err().contains(REJECTED));
             assertThat(serve.err()).contains(REJECTED);
             if (!admitsOthers) {
@@ -155,7 +155,7 @@ class ServeSurvivalIT {
                     return new ProcessBuilder(command);
                 },
                 trigger.toString())) {
-            await().atMost(PATIENCE).until(() -> serve.out().contains("Client:"));
+            await().atMost(TIMEOUT).until(() -> serve.out().contains("Client:"));
             Files.createFile(trigger);
 
             assertThat(serve.exitStatus()).isEqualTo(FizeauCommand.FAILED);
@@ -212,7 +212,7 @@ class ServeSurvivalIT {
 
     private FizeauProcess serve(String flag, String spec) throws IOException {
         FizeauProcess serve = FizeauProcess.start(home, List.of(flag), "serve", "--transport", spec);
-        await().atMost(PATIENCE).until(() -> serve.out().contains("Client:"));
+        await().atMost(TIMEOUT).until(() -> serve.out().contains("Client:"));
         return serve;
     }
 
@@ -220,7 +220,7 @@ class ServeSurvivalIT {
     private static void assertAnswered(String spec, Address address, FizeauProcess serve) {
         long startNs = System.nanoTime();
         boolean isAnswered = false;
-        while (!isAnswered && System.nanoTime() - startNs < PATIENCE.toNanos()) {
+        while (!isAnswered && System.nanoTime() - startNs < TIMEOUT.toNanos()) {
             isAnswered = isAnswered(spec, address);
         }
         assertThat(isAnswered).as("answered; the server said: %s", serve.err()).isTrue();

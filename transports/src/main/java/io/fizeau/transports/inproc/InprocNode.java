@@ -106,7 +106,7 @@ final class InprocNode extends PollingNode {
         /**
          * Asks for a connection.
          *
-         * @return the link, or null if nobody listens there with the same longest message, or the memory budget is exhausted.
+         * @return the link, or null if no listener there has the same maxMessage, or the memory budget is exhausted.
          */
         static @Nullable InprocLink connect(final Channel address, final int maxMessageBytes) {
             final InprocListener listener = NAMES.get(address);
