@@ -50,8 +50,9 @@ public final class GoBackNTransport extends DatagramTransport {
      * of its own; pieces that come together share one. The timer runs from the last sending of the oldest unacknowledged piece. The
      * time-out is of RFC 6298, within the limits of {@link CumulativeOptions}, with a granularity of 1 ms, so that a round trip that grows
      * by more at once is taken for a loss. An acknowledgement names the sending that it answers. So the sample of a repeated piece is right
-     * as well, but it counts only if it shows that the time-out is too short. The time-out is doubled each time it passes, and a new
-     * acknowledgement takes that back. What is sent again is spread over a round trip. While the credit is closed, the same timer sends
+     * as well, but it counts only if it shows that the time-out is too short. The time-out is doubled each time it passes, and stays
+     * so until there is a valid RTT sample (Karn's algorithm).
+     * What is sent again is spread over a round trip. While the credit is closed, the same timer sends
      * probes. There is no congestion control: the window is sent however much of it is lost.
      *
      * <p>With p the loss of pieces and m the pieces that a loss costs, it makes use of {@code (1 - p) / (1 - p + m p)} of the link. The

@@ -34,6 +34,7 @@ final class Outgoing extends PieceSender {
     private long againNs;
     private boolean isBlocked; // by the credit, with nothing on the way that would be answered
     private long blockedNs;
+    private int doublingsBeforeProbes;
 
     Outgoing(
             final MechanismContext context,
@@ -72,7 +73,6 @@ final class Outgoing extends PieceSender {
         repetitions.onReport(peerDuplicates);
         credit = Math.max(credit, peerCredit);
         if (release(acknowledged, nowNs)) {
-            timeout.onProgress();
             next = Math.max(next, acknowledged);
         }
     }
@@ -93,8 +93,9 @@ final class Outgoing extends PieceSender {
         isBlocked = next == queue.first() && next < queue.end() && next >= credit;
         if (isBlocked && !wasBlocked) {
             blockedNs = nowNs;
+            doublingsBeforeProbes = timeout.doublings();
         } else if (wasBlocked && !isBlocked) {
-            timeout.onProgress();
+            timeout.restoreBackoff(doublingsBeforeProbes);
         }
     }
 
@@ -185,8 +186,9 @@ final class Outgoing extends PieceSender {
     }
 
     /**
-     * How long the oldest piece waits for its acknowledgement: RFC 6298, doubled with each time-out up to a limit. A new acknowledgement
-     * takes the doubling back.
+     * How long the oldest piece waits for its acknowledgement: RFC 6298, doubled with each time-out up to a limit. The back-off stays
+     * until there is a valid RTT sample (Karn's algorithm). An acknowledgement of a transmission whose send time has
+     * been overwritten gives no sample; resetting the back-off then would keep the RTO below the RTT forever.
      *
      * <p>An answer names the sending that it answers, so the sample of a repeated piece is right as well (Karn's problem, section 3). It counts
      * only if it shows that the time-out is too short: a window that is repeated fills the queue of a slow link, and a time-out as short as the
@@ -211,7 +213,7 @@ final class Outgoing extends PieceSender {
             return timeoutNs;
         }
 
-        /** How many time-outs there were in a row. */
+        /** Returns the number of timeouts since the last valid RTT sample. */
         int doublings() {
             return doublings;
         }
@@ -221,20 +223,17 @@ final class Outgoing extends PieceSender {
             compute();
         }
 
-        /** A sending is answered. */
+        /** Takes a valid RTT sample and resets the back-off. */
         void onSample(final long sampleNs, final boolean isRepeated) {
             if (!isRepeated || sampleNs >= onceNs()) {
                 estimator.onSample(sampleNs, 0, 0);
-                compute();
             }
+            restoreBackoff(0);
         }
 
-        /** The peer has more than before, or a closed credit has opened. */
-        void onProgress() {
-            if (doublings > 0) {
-                doublings = 0;
-                compute();
-            }
+        void restoreBackoff(final int previousDoublings) {
+            doublings = previousDoublings;
+            compute();
         }
 
         long roundTripNs() {

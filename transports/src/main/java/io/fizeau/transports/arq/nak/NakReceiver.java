@@ -65,7 +65,7 @@ final class NakReceiver extends PieceReceiver {
             trace.record(nowNs, Event.DUPLICATE, -1, number, length);
             return false;
         }
-        gaps.onPiece(number, repetition != 0, nowNs);
+        gaps.onPiece(number, repetition, nowNs);
         duplicates.onNew(number, repetition);
         counters.received++;
         trace.record(nowNs, Event.RECEIVED, -1, number, length);
@@ -77,7 +77,7 @@ final class NakReceiver extends PieceReceiver {
     void onRestored(
             final long number, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (number < queue.credit() && !queue.has(number)) {
-            gaps.onPiece(number, false, nowNs);
+            gaps.onPiece(number, 0, nowNs);
             duplicates.onNew(number, 0);
             counters.restored++;
             trace.record(nowNs, Event.RESTORED, -1, number, length);
@@ -195,12 +195,14 @@ final class NakReceiver extends PieceReceiver {
         private final RttEstimator estimator;
         private final int mask;
         private final long[] dueNs; // of the pieces from missing to knownEnd
-        private final long[] askedNs;
+        private final long[] askedNs; // time of the first NAK
         private final byte[] asks;
         private final long[] from;
         private final long[] to;
 
         private int ranges;
+        private long lastSampleNs;
+        private long backedOffTimeoutNs; // lower bound of the timeout until the next valid RTT sample
         private long knownEnd; // one beyond the last piece that the peer is known to have sent
         private long passedEnd; // gaps before it wait for nothing
         private long nextDueNs = ReliabilityProtocol.NEVER;
@@ -237,14 +239,27 @@ final class NakReceiver extends PieceReceiver {
         }
 
         /** A piece has come that was missing. */
-        void onPiece(final long number, final boolean isAgain, final long nowNs) {
+        void onPiece(final long number, final int repetition, final long nowNs) {
             if (number >= knownEnd) {
                 onKnown(number, nowNs);
                 knownEnd = number + 1;
-            } else if (isAgain && asks[index(number)] == 1) {
+            } else if (repetition != 0 && asks[index(number)] == 1) {
                 // Asked for once, and sent again for that: the sample is of this request (Karn).
                 estimator.onSample(nowNs - askedNs[index(number)], 0, 0);
+                backedOffTimeoutNs = 0;
+                lastSampleNs = nowNs;
+            } else if (repetition == NakWire.ONE_REPETITION
+                    && asks[index(number)] > 1
+                    && !hasSampleSince(askedNs[index(number)])) {
+                // Either a NAK was lost or the RTT exceeds the timeout. Without a back-off that outlasts this gap,
+                // a longer RTT would never give a valid sample (Karn's algorithm).
+                final long maxRttNs = nowNs - askedNs[index(number)];
+                backedOffTimeoutNs = maxRttNs + Math.max(GRANULARITY_NS, maxRttNs / 8);
             }
+        }
+
+        private boolean hasSampleSince(final long timeNs) {
+            return estimator.hasSample() && lastSampleNs - timeNs > 0;
         }
 
         /** What is missing before a number waits for nothing. */
@@ -300,9 +315,11 @@ final class NakReceiver extends PieceReceiver {
             for (int range = 0; range < ranges; range++) {
                 for (long number = from[range]; number < to[range]; number++) {
                     final int at = index(number);
-                    final long waitNs = timeoutNs << asks[at];
+                    final long waitNs = Math.max(timeoutNs << asks[at], backedOffTimeoutNs);
+                    if (asks[at] == 0) {
+                        askedNs[at] = nowNs;
+                    }
                     asks[at] = (byte) Math.min(MOST_DOUBLINGS, asks[at] + 1);
-                    askedNs[at] = nowNs;
                     dueNs[at] = nowNs + Math.min(waitNs, options.retryMaxNs());
                 }
             }

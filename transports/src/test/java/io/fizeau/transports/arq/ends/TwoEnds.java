@@ -20,7 +20,9 @@ import io.fizeau.transports.link.impair.ImpairedPath.PathLimits;
 import io.fizeau.transports.link.impair.Impairment;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -66,8 +68,9 @@ public final class TwoEnds {
      */
     public record Happening(long nowNs, DatagramTrace.Event what, long number, long sequence, int length) {}
 
-    private final ImpairedPath toServer;
-    private final ImpairedPath toClient;
+    private final PathLimits limits;
+    private final Deque<ImpairedPath> toServer = new ArrayDeque<>();
+    private final Deque<ImpairedPath> toClient = new ArrayDeque<>();
     private final Memory arrived;
     private final ListeningEndpoint listening;
     private final End client;
@@ -113,10 +116,8 @@ public final class TwoEnds {
      */
     public TwoEnds(final SessionSettings settings, final String impairment, final int firstNumber) {
         arrived = Memory.onHeap(settings.maxDatagramBytes());
-        final Impairment link = Impairment.parse(impairment);
-        final PathLimits limits = new PathLimits(4096, settings.maxDatagramBytes(), 0, 0);
-        toServer = link.path(Direction.TO_SERVER, limits);
-        toClient = link.path(Direction.TO_CLIENT, limits);
+        limits = new PathLimits(4096, settings.maxDatagramBytes(), 0, 0);
+        changeLink(impairment);
         client = new End("client");
         server = new End("server");
         listening = new ListeningEndpoint(
@@ -268,10 +269,25 @@ public final class TwoEnds {
         watcher = who;
     }
 
+    /** Applies an impairment to all later datagrams. Datagrams in flight are neither lost nor overtaken. */
+    public void changeLink(final String impairment) {
+        final Impairment link = Impairment.parse(impairment);
+        toServer.add(link.path(Direction.TO_SERVER, limits));
+        toClient.add(link.path(Direction.TO_CLIENT, limits));
+    }
+
+    private static ImpairedPath head(final Deque<ImpairedPath> paths) {
+        while (paths.size() > 1 && paths.getFirst().nextReleaseNs() == Long.MAX_VALUE) {
+            paths.removeFirst();
+        }
+        return paths.getFirst();
+    }
+
     /** Connects them, and waits until nothing of that is on the way. */
     public TwoEnds connected() {
         until(() -> client.session().state() == ConnectionState.OPEN);
-        until(() -> toServer.nextReleaseNs() == Long.MAX_VALUE && toClient.nextReleaseNs() == Long.MAX_VALUE);
+        until(() -> head(toServer).nextReleaseNs() == Long.MAX_VALUE
+                && head(toClient).nextReleaseNs() == Long.MAX_VALUE);
         return this;
     }
 
@@ -346,7 +362,8 @@ public final class TwoEnds {
     }
 
     private boolean step(final long latestNs) {
-        long dueNs = Deadlines.earlier(toServer.nextReleaseNs(), toClient.nextReleaseNs());
+        long dueNs =
+                Deadlines.earlier(head(toServer).nextReleaseNs(), head(toClient).nextReleaseNs());
         dueNs = Deadlines.earlier(dueNs, client.session().deadlineNs());
         if (server.session != null) {
             dueNs = Deadlines.earlier(dueNs, server.session().deadlineNs());
@@ -356,12 +373,12 @@ public final class TwoEnds {
         }
         // A full socket asks for the same instant again and again.
         nowNs = Math.max(dueNs, client.isSocketFull || server.isSocketFull ? nowNs + 1_000 : nowNs);
-        toServer.poll(nowNs, (buffer, offset, length) -> {
+        head(toServer).poll(nowNs, (buffer, offset, length) -> {
             arrived.view().putBytes(0, buffer, offset, length);
             listening.onDatagram(CLIENT, arrived, 0, length, true, nowNs);
             return true;
         });
-        toClient.poll(nowNs, (buffer, offset, length) -> {
+        head(toClient).poll(nowNs, (buffer, offset, length) -> {
             arrived.view().putBytes(0, buffer, offset, length);
             client.session().onDatagram(arrived, 0, length, nowNs);
             return true;
@@ -387,7 +404,7 @@ public final class TwoEnds {
         copy.putBytes(0, memory.view(), offset, length);
         final byte type = Wire.type(copy, 0);
         if (type < Wire.FIRST_OF_MECHANISM || watcher.mayPass(from, type, copy)) {
-            final Fate fate = (from == client ? toServer : toClient).offer(nowNs, copy, 0, length);
+            final Fate fate = (from == client ? toServer : toClient).getLast().offer(nowNs, copy, 0, length);
             assert fate != Fate.OVERFLOW : "the path has too little room";
         }
         return true;

@@ -1,0 +1,111 @@
+package io.fizeau.transports.arq.virtual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.core.transport.SendStatus;
+import io.fizeau.transports.arq.ends.TwoEnds;
+import io.fizeau.transports.datagram.session.ArqCounters;
+import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.Wire;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every ARQ protocol adapts to a step in the RTT. The step itself loses no datagram. */
+class RttStepTest {
+    private static final int MESSAGE_BYTES = 100;
+    private static final int ROUND_TRIPS = 30;
+    private static final int LOSS_BURST = 3; // more than FEC restores
+    private static final int MAX_RETRANSMITTED_WINDOWS = 10;
+
+    static Stream<Arguments> steps() {
+        final List<Arguments> steps = new ArrayList<>();
+        for (final MechanismKind kind : Kinds.reliable()) {
+            for (final int window : new int[] {16, 64}) {
+                for (final boolean isEchoed : new boolean[] {false, true}) {
+                    steps.add(Arguments.of(kind, window, isEchoed, 10, 30));
+                    steps.add(Arguments.of(kind, window, isEchoed, 10, 100));
+                    steps.add(Arguments.of(kind, window, isEchoed, 2, 400));
+                    steps.add(Arguments.of(kind, window, isEchoed, 100, 10));
+                }
+            }
+        }
+        return steps.stream();
+    }
+
+    @ParameterizedTest(name = "{0}, window {1}, echo {2}, RTT {3} to {4} ms")
+    @MethodSource("steps")
+    void shouldStopRetransmittingAfterAnRttStep(
+            final MechanismKind kind,
+            final int window,
+            final boolean isEchoed,
+            final int oldRttMs,
+            final int newRttMs) {
+        final TwoEnds ends = new TwoEnds(kind, window, false, link(oldRttMs), 0).connected();
+        if (isEchoed) {
+            ends.server().onMessage(() -> ends.send(ends.server(), MESSAGE_BYTES));
+        }
+        final ArqCounters counters = ends.client().tools().arqCounters();
+        saturate(ends, oldRttMs);
+        assertThat(counters.resent).as("retransmissions before the step").isZero();
+
+        ends.changeLink(link(newRttMs));
+        saturate(ends, newRttMs);
+        final long retransmissions = counters.resent;
+        final int delivered = ends.server().received().size();
+
+        saturate(ends, newRttMs);
+
+        assertThat(retransmissions)
+                .as("retransmissions while adapting")
+                .isLessThan((long) MAX_RETRANSMITTED_WINDOWS * window);
+        assertThat(counters.resent - retransmissions)
+                .as("retransmissions after adapting")
+                .isZero();
+        assertThat(ends.server().received().size() - delivered).isGreaterThanOrEqualTo(ROUND_TRIPS - 1);
+
+        // A NAK receiver samples the RTT only during loss recovery, so the first loss meets the old estimate.
+        assertThat(loseBurst(ends, newRttMs)).as("spurious at the first loss").isLessThan(8L * LOSS_BURST);
+        assertThat(loseBurst(ends, newRttMs)).as("spurious at the second loss").isLessThan(LOSS_BURST);
+        assertThat(loseBurst(ends, newRttMs))
+                .as("spurious with the new estimate")
+                .isLessThan(LOSS_BURST);
+    }
+
+    /** Drops a burst of data datagrams and returns the spurious retransmissions of its recovery. */
+    private static long loseBurst(final TwoEnds ends, final int rttMs) {
+        ends.untilQuiet();
+        final ArqCounters counters = ends.client().tools().arqCounters();
+        final long spuriousBefore = counters.spurious;
+        final long startNs = ends.nowNs();
+        final AtomicInteger datagrams = new AtomicInteger();
+        ends.watch((from, type, buffer) ->
+                from != ends.client() || type != Wire.FIRST_OF_MECHANISM || datagrams.incrementAndGet() > LOSS_BURST);
+        final int delivered = ends.server().received().size();
+        ends.sendAll(ends.client(), 4 * LOSS_BURST, MESSAGE_BYTES);
+        ends.until(() -> ends.server().received().size() > delivered);
+        final double recoveryRtts = (ends.nowNs() - startNs) / (double) (Quiet.MS * rttMs);
+        saturate(ends, rttMs);
+        // Stop-and-wait is the slowest: it loses one segment three times and waits 1 + 2 + 4 RTOs.
+        assertThat(recoveryRtts).as("loss recovery in RTTs").isLessThan(9);
+        return counters.spurious - spuriousBefore;
+    }
+
+    private static String link(final int rttMs) {
+        return "delay=" + rttMs / 2 + "ms";
+    }
+
+    /** Keeps the send queue full. */
+    private static void saturate(final TwoEnds ends, final int rttMs) {
+        final long endNs = ends.nowNs() + Quiet.MS * rttMs * ROUND_TRIPS;
+        while (ends.nowNs() < endNs) {
+            if (ends.send(ends.client(), MESSAGE_BYTES) != SendStatus.ACCEPTED) {
+                ends.forNs(Quiet.MS);
+            }
+        }
+    }
+}
