@@ -15,15 +15,14 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Idle;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.fizeau.transports.aeron.DriverDirectories;
+import io.fizeau.transports.aeron.DriverDirectory;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,6 @@ final class AeronEnd implements AutoCloseable {
     private static final long SET_UP_PARK_NS = TimeUnit.MICROSECONDS.toNanos(10);
     private static final int TO_SERVER = 1001;
     private static final int TO_CLIENT = 1002;
-    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final String UDP = "aeron:udp?endpoint=";
     private static final String IPC = "aeron:ipc";
     private static final String DIRECTORY = "dir";
@@ -59,6 +57,7 @@ final class AeronEnd implements AutoCloseable {
     private final boolean isUdp;
     private final boolean isServer;
     private final @Nullable MediaDriver driver;
+    private final @Nullable DriverDirectory driverDirectory;
     private final Aeron aeron;
     private final Subscription subscription;
 
@@ -66,10 +65,12 @@ final class AeronEnd implements AutoCloseable {
             final LoopSettings settings,
             final boolean isServer,
             final @Nullable MediaDriver driver,
+            final @Nullable DriverDirectory driverDirectory,
             final String directory) {
         this.isUdp = settings.loop() == Loop.AERON_UDP;
         this.isServer = isServer;
         this.driver = driver;
+        this.driverDirectory = driverDirectory;
         this.aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(directory)
                 .driverAgentInvoker(driver == null ? null : driver.sharedAgentInvoker())
@@ -100,16 +101,18 @@ final class AeronEnd implements AutoCloseable {
     /** The client's end in shared memory: it joins the server's driver. */
     static AeronEnd ofIpcClient(final LoopSettings settings, final Address server) {
         final String directory = ChannelUri.parse(((Channel) server).uri()).get(DIRECTORY);
-        return new AeronEnd(settings, false, null, directory);
+        return new AeronEnd(settings, false, null, null, directory);
     }
 
     private static AeronEnd embedding(
             final LoopSettings settings, final boolean isServer, final ThreadFactory threads) {
-        final MediaDriver driver = MediaDriver.launch(describe(settings, threads));
+        final DriverDirectory directory = DriverDirectories.create();
+        MediaDriver driver = null;
         try {
-            return new AeronEnd(settings, isServer, driver, driver.aeronDirectoryName());
+            driver = directory.launch(describe(settings, threads));
+            return new AeronEnd(settings, isServer, driver, directory, driver.aeronDirectoryName());
         } catch (final RuntimeException | Error e) {
-            driver.close();
+            CloseHelper.closeAll(driver, directory);
             throw e;
         }
     }
@@ -144,7 +147,7 @@ final class AeronEnd implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(aeron, driver);
+        CloseHelper.closeAll(aeron, driver, driverDirectory);
     }
 
     private void duty() {
@@ -164,9 +167,6 @@ final class AeronEnd implements AutoCloseable {
         // The driver in shared memory moves no message; one way it has to be quick to move the sender's limit.
         final Idle idle = settings.isOneWay() ? Idle.YIELD : Idle.BACKOFF;
         return new MediaDriver.Context()
-                .aeronDirectoryName(directory().toString())
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
                 .threadingMode(settings.loop() == Loop.AERON_UDP ? ThreadingMode.INVOKER : ThreadingMode.SHARED)
                 .asyncExecutorEnabled(false)
                 .sharedThreadFactory(threads)
@@ -191,12 +191,6 @@ final class AeronEnd implements AutoCloseable {
             return IPC_MTU_BYTES;
         }
         return isOneWay ? ONE_WAY_MTU_BYTES : MTU_BYTES;
-    }
-
-    /** Named as those of the transports are, which sweep away what killed processes have left; they count from 1. */
-    private static Path directory() {
-        final Path parent = Files.isDirectory(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(IoUtil.tmpDirName());
-        return parent.resolve("fizeau-aeron-" + ProcessHandle.current().pid() + "-0");
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.fizeau.transports.aeron;
 
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -9,36 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.IoUtil;
 
 /**
- * The directories of embedded drivers: one each, named after the process and a count, so that runs at the same time do not
- * meet; deleted when the driver closes or the process ends; and what killed processes left is swept away by the next.
+ * The default location and names of the directories of embedded drivers. A name contains the PID and the PID namespace,
+ * because containers may share {@code /dev/shm}.
  *
  * <p>Thread-safe.
  */
 public final class DriverDirectories {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final String PREFIX = "fizeau-aeron-";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})-\\d{1,9}");
-    private static final AtomicInteger COUNT = new AtomicInteger();
-    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
-    private static final Thread AT_EXIT =
-            new Thread(() -> IN_USE.forEach(DriverDirectories::delete), "fizeau-aeron-exit");
-
-    static {
-        try {
-            Runtime.getRuntime().addShutdownHook(AT_EXIT);
-        } catch (final IllegalStateException e) {
-            // The process is ending already: whoever opens a driver now closes it, or the next process sweeps.
-            COUNT.set(0);
-        }
-    }
 
     private DriverDirectories() {}
 
@@ -73,8 +55,9 @@ public final class DriverDirectories {
      */
     public static List<Path> of(final long pid) {
         final List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> directories = Files.newDirectoryStream(parent(), PREFIX + pid + "-*")) {
+        try (DirectoryStream<Path> directories = Files.newDirectoryStream(parent(), prefix(pid) + '*')) {
             directories.forEach(found::add);
+            found.removeIf(path -> !Files.isDirectory(path));
         } catch (final IOException | DirectoryIteratorException e) {
             return List.of();
         }
@@ -82,51 +65,42 @@ public final class DriverDirectories {
     }
 
     /**
-     * Sweeps what dead processes left, and reserves a new directory, which is not made yet.
+     * Deletes the stale directories in {@link #parent()} and creates a uniquely named one, which the caller closes.
      *
-     * @return its path.
+     * @throws TransportException if it cannot be created.
      */
-    static Path reserve() {
-        final Path parent = parent();
-        sweep(parent);
-        return reserve(parent.resolve(PREFIX + ProcessHandle.current().pid() + '-' + COUNT.incrementAndGet()));
+    public static DriverDirectory create() {
+        sweep(parent());
+        final String suffix = Integer.toHexString(ThreadLocalRandom.current().nextInt());
+        return DriverDirectory.create(
+                parent().resolve(prefix(ProcessHandle.current().pid()) + suffix));
     }
 
-    /** Reserves a directory of a given name. */
-    static Path reserve(final Path directory) {
-        IN_USE.add(directory);
-        return directory;
-    }
-
-    /** Deletes a directory that was reserved. */
-    static void release(final Path directory) {
-        delete(directory);
-        IN_USE.remove(directory);
-    }
-
-    /** Deletes the directories of processes that are no more. */
+    /** Deletes the directories of processes that have exited. */
     static void sweep(final Path parent) {
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, PREFIX + '*')) {
-            for (final Path path : found) {
-                final Matcher matcher = NAME.matcher(String.valueOf(path.getFileName()));
-                if (matcher.matches() && isDead(Long.parseLong(matcher.group(1)))) {
-                    delete(path);
-                }
+        try (DirectoryStream<Path> locks =
+                Files.newDirectoryStream(parent, PREFIX + '*' + DriverDirectory.LOCK_SUFFIX)) {
+            for (final Path lock : locks) {
+                final String name = lock.toString();
+                DriverDirectory.deleteIfStale(
+                        Path.of(name.substring(0, name.lastIndexOf(DriverDirectory.LOCK_SUFFIX))));
             }
-        } catch (final IOException e) {
-            // A listing that fails costs nothing but memory of a dead process; making the directory will tell what is
-            // wrong.
-            return;
+        } catch (final IOException | DirectoryIteratorException ignored) {
+            // Creating the new directory reports an unusable parent.
         }
     }
 
-    private static boolean isDead(final long pid) {
-        return ProcessHandle.of(pid).map(process -> !process.isAlive()).orElse(true);
+    private static String prefix(final long pid) {
+        return PREFIX + pid + '-' + pidNamespace() + '-';
     }
 
-    private static void delete(final Path directory) {
-        final File file = directory.toFile();
-        // Mappings outlive the names of their files, so a thread that still works in them does no harm.
-        IoUtil.delete(file, true);
+    private static String pidNamespace() {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/self/ns/pid"))
+                    .toString()
+                    .replaceAll("\\D", "");
+        } catch (final IOException e) {
+            return "0"; // not Linux
+        }
     }
 }

@@ -79,13 +79,13 @@ final class DriverLink {
     /** Joins an embedded driver, which is closed with the link. */
     static DriverLink toEmbedded(final EmbeddedDriver driver, final DriverConfig config, final NodeContext context) {
         try {
-            return new DriverLink(driver.directory(), driver, config, context);
+            return new DriverLink(driver.directory().path(), driver, config, context);
         } catch (final RuntimeException e) {
             driver.close();
             throw new TransportException(
                     NextStep.FAIL_RUN,
-                    "Aeron's client does not reach the embedded driver in " + driver.directory() + ": "
-                            + e.getMessage(),
+                    "Aeron's client does not reach the embedded driver in "
+                            + driver.directory().path() + ": " + e.getMessage(),
                     e);
         }
     }

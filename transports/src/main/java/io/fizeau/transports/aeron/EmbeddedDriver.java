@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param driver Aeron's.
  * @param directory where its clients find it.
  */
-record EmbeddedDriver(MediaDriver driver, Path directory) implements AutoCloseable {
+record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements AutoCloseable {
     /** Room for some 8 000 counters; Aeron's default takes 40 MiB for 65 000, of a /dev/shm that is often 64 MiB. */
     private static final int COUNTER_VALUES_BYTES = 1024 * 1024;
 
@@ -38,24 +38,25 @@ record EmbeddedDriver(MediaDriver driver, Path directory) implements AutoCloseab
      * Starts a driver.
      *
      * @param config its configuration.
-     * @param wanted the directory to use, which no other driver may be using, or null for a new one.
+     * @param wanted the directory to use, which must be missing or stale, or null for a new one.
      * @param context makes its threads and is told of its errors.
      * @return the driver, which the caller closes.
      * @throws TransportException if there is no room for it, or Aeron refuses the configuration.
      */
     static EmbeddedDriver launch(final DriverConfig config, final @Nullable Path wanted, final NodeContext context) {
-        final Path directory = wanted == null ? DriverDirectories.reserve() : DriverDirectories.reserve(wanted);
+        final DriverDirectory owned = wanted == null ? DriverDirectories.create() : DriverDirectory.create(wanted);
+        final Path directory = owned.path();
         try {
             if (Room.usableBytes(directory) < FIXED_BYTES) {
                 throw Room.missing(directory, FIXED_BYTES, "no option", null);
             }
             checkSocketBuffer(config.socketBufferBytes());
-            return new EmbeddedDriver(MediaDriver.launch(describe(config, directory, context)), directory);
+            return new EmbeddedDriver(owned.launch(describe(config, directory, context)), owned);
         } catch (final TransportException e) {
-            DriverDirectories.release(directory);
+            owned.close();
             throw e;
         } catch (final RuntimeException e) {
-            DriverDirectories.release(directory);
+            owned.close();
             throw new TransportException(
                     NextStep.FAIL_RUN,
                     "Aeron's media driver does not start in " + directory + ": " + e.getMessage(),
@@ -78,7 +79,7 @@ record EmbeddedDriver(MediaDriver driver, Path directory) implements AutoCloseab
         try {
             driver.close();
         } finally {
-            DriverDirectories.release(directory);
+            directory.close();
         }
     }
 
@@ -104,9 +105,6 @@ record EmbeddedDriver(MediaDriver driver, Path directory) implements AutoCloseab
             final DriverConfig config, final Path directory, final NodeContext context) {
         final Idle idle = config.idle();
         return new MediaDriver.Context()
-                .aeronDirectoryName(directory.toString())
-                .warnIfDirectoryExists(false)
-                .dirDeleteOnStart(true)
                 .printConfigurationOnStart(false)
                 .errorHandler(new DriverErrors(context.errors(), directory, config))
                 .threadingMode(config.threading())

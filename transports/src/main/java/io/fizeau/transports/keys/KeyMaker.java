@@ -1,6 +1,7 @@
 package io.fizeau.transports.keys;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.file.OwnedFiles;
 import io.fizeau.transports.keys.KeyFolder.OwnerOnly;
 import io.fizeau.transports.link.namespace.Command;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import org.agrona.IoUtil;
 
 /**
  * Makes a folder of keys: an EC key with a certificate that it signed itself, by the {@code keytool} beside the running Java, and
@@ -54,7 +54,7 @@ public final class KeyMaker {
                 fill(unfinished, request);
                 Files.move(unfinished, place);
             } finally {
-                IoUtil.delete(unfinished.toFile(), false);
+                OwnedFiles.delete(unfinished, "*");
             }
         } catch (final IOException | UnsupportedOperationException | GeneralSecurityException e) {
             throw TransportException.badRequest("cannot make keys in " + place + ": " + e.getMessage(), e);

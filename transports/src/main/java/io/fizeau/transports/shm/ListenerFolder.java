@@ -3,6 +3,7 @@ package io.fizeau.transports.shm;
 import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
+import io.fizeau.transports.file.OwnedFiles;
 import io.fizeau.transports.shm.Layout.Use;
 import io.fizeau.transports.shm.SharedMemory.StaleFolder;
 import java.io.IOException;
@@ -19,12 +20,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,7 +39,8 @@ final class ListenerFolder {
     static final String REQUEST = ".connection";
 
     private static final String LISTENER = "listener";
-    private static final Pattern NAME = Pattern.compile("(\\d{1,18})-\\d{1,9}(\\.connection)?");
+    private static final String PENDING = ".pending";
+    private static final Pattern NAME = Pattern.compile("(\\d{1,18})-\\d{1,9}\\.(?:(connection)|pending)");
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     private final LocalPath address;
@@ -171,8 +173,9 @@ final class ListenerFolder {
      */
     static Path request(final Path path, final RendezvousFile listener, final RendezvousFile connection)
             throws IOException {
-        final Path made = path.resolve(connection.maker().pid() + "-" + COUNT.incrementAndGet());
-        final Path request = made.resolveSibling(made.getFileName() + REQUEST);
+        final String name = connection.maker().pid() + "-" + COUNT.incrementAndGet();
+        final Path made = path.resolve(name + PENDING);
+        final Path request = path.resolve(name + REQUEST);
         try (SealedMemory page = listener.memory()) {
             connection.write(made);
             Files.move(made, request, StandardCopyOption.ATOMIC_MOVE);
@@ -249,13 +252,12 @@ final class ListenerFolder {
             if (isOwn(gone)) {
                 refuseAll(gone);
                 delete(gone);
-            } else {
-                StaleFolder.putBack(gone, path);
             }
         } catch (final IOException e) {
             // Somebody of this user's has removed it already: those who wait find out by their time-out.
             delete(gone);
         }
+        StaleFolder.putBack(gone, path); // no effect unless it still contains files
         memory.close();
         tryFree();
     }
@@ -289,13 +291,16 @@ final class ListenerFolder {
     }
 
     static void delete(final Path folder) {
-        IoUtil.delete(folder.toFile(), true);
+        try {
+            OwnedFiles.delete(folder, '{' + LISTENER + ",[0-9]*-[0-9]*" + REQUEST + ",[0-9]*-[0-9]*" + PENDING + '}');
+        } catch (final IOException ignored) {
+            // The remaining rendezvous files hold no shared memory.
+        }
     }
 
     /** A name beside a path that nothing has. */
     static Path besides(final Path path, final String what) {
-        return path.resolveSibling(
-                path.getFileName() + "." + ProcessHandle.current().pid() + '-' + COUNT.incrementAndGet() + '.' + what);
+        return path.resolveSibling(path.getFileName() + "." + UUID.randomUUID() + '.' + what);
     }
 
     private static TransportException taken(final LocalPath address) {

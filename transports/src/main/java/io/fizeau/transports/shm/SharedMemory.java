@@ -120,6 +120,10 @@ final class SharedMemory {
                 return false;
             }
             ListenerFolder.delete(gone);
+            if (Files.exists(gone)) {
+                putBack(gone, path); // it contains the user's files
+                return false;
+            }
             return true;
         }
 

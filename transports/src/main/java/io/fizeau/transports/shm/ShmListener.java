@@ -3,9 +3,9 @@ package io.fizeau.transports.shm;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.transports.loop.PollingNode.PolledListener;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.agrona.IoUtil;
 
 /** Accepts connections for a node. */
 final class ShmListener extends PolledListener {
@@ -60,7 +60,11 @@ final class ShmListener extends PolledListener {
                 node.reportRefused("a peer", address(), e.getMessage());
             }
         }
-        IoUtil.delete(request.toFile(), true);
+        try {
+            Files.deleteIfExists(request);
+        } catch (final IOException e) {
+            node.reportRefused("a peer", address(), "its request cannot be deleted: " + e);
+        }
     }
 
     @Override

@@ -174,10 +174,13 @@ class AeronLifeIT {
         // Greater than any process id that Linux gives.
         final Path stale = Files.createDirectories(parent.resolve("fizeau-aeron-999999999-1"));
         Files.writeString(stale.resolve("cnc.dat"), "left by a killed process");
+        Files.writeString(parent.resolve(stale.getFileName() + DriverDirectory.LOCK_SUFFIX), "999999999");
         final String own = "fizeau-aeron-" + ProcessHandle.current().pid() + '-';
         open("aeron-udp");
         assertThat(stale).doesNotExist();
-        assertThat(directories(parent, own)).isEqualTo(1);
+        assertThat(directories(parent, own))
+                .as("the directory and its lock file")
+                .isEqualTo(2);
         nodes.forEach(Node::close);
         assertThat(directories(parent, own)).isZero();
     }

@@ -345,7 +345,7 @@ class ShmStrangersIT {
         final Process dead = new ProcessBuilder("true").start();
         dead.waitFor();
         try (EchoServer server = new EchoServer("shm", new LocalPath(place.toString()))) {
-            final Path begun = place.resolve(dead.pid() + "-1");
+            final Path begun = place.resolve(dead.pid() + "-1.pending");
             write(begun, new byte[100]);
             final Path request = place.resolve(dead.pid() + "-2" + ListenerFolder.REQUEST);
             new RendezvousFile(

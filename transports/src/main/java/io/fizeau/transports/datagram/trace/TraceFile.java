@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -81,11 +82,10 @@ public final class TraceFile {
     public static Path write(final Path directory, final Trace trace) throws IOException {
         Files.createDirectories(directory);
         final Path file = directory.resolve(name(trace.header()));
-        final Path aside = directory.resolve(file.getFileName() + ".part");
+        final Path aside = directory.resolve(UUID.randomUUID() + ".part");
         final ByteBuffer records = ByteBuffer.allocate(trace.size() * Trace.RECORD_BYTES);
         trace.records().getBytes(0, records, records.capacity());
-        try (FileChannel channel = FileChannel.open(
-                aside, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+        try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             writeAll(channel, header(trace));
             writeAll(channel, records.flip().limit(records.capacity()));
         } catch (final IOException e) {
