@@ -18,6 +18,10 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.fizeau.transports.link.Lifeline;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +39,7 @@ class ArchitectureTest {
 
     /** Packages of transports that hold no transport: any transport may use them, they use none. */
     private static final String[] SHARED = {
+        "io.fizeau.transports.file..",
         "io.fizeau.transports.framing..",
         "io.fizeau.transports.nio..",
         "io.fizeau.transports.blocking..",
@@ -53,6 +58,50 @@ class ArchitectureTest {
             .withImportOption(location -> !location.contains("/core/tck/"))
             .withImportOption(location -> !location.contains("/jmh_generated/"))
             .importPackages("io.fizeau.core", "io.fizeau.transports", "io.fizeau.bench");
+
+    private static final JavaClasses RESULTS = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages("io.fizeau.results");
+
+    @Test
+    void shouldNotUseTheRecursiveDeletesOfLibraries() {
+        assertThat(callers("org.agrona.IoUtil.(delete|ensureDirectoryIsRecreated)"
+                        + "|.*[.](delete(Aeron)?Directory|deleteRecursively|cleanDirectory|forceDelete)"
+                        + "|io.aeron.driver.MediaDriver.*[.](launch.*|dirDeleteOn.*)"))
+                .as("use ScratchDirectory, OwnedFiles or DriverDirectory: see docs/files.md")
+                .containsExactly("DriverDirectory");
+    }
+
+    /** A recursive delete must list a directory. The classes after the first two delete single files of their own. */
+    @Test
+    void shouldListAndDeleteFilesOnlyInAuditedClasses() {
+        Set<String> classes = callers("java.nio.file.Files.(walk.*|list|find|newDirectoryStream)|java.io.File.list.*");
+        classes.retainAll(callers("(java.nio.file.Files|java.io.File|org.agrona.IoUtil).delete.*"));
+
+        assertThat(classes)
+                .as("use ScratchDirectory or OwnedFiles: see docs/files.md")
+                .contains("ScratchDirectory", "OwnedFiles")
+                .isSubsetOf(
+                        "ScratchDirectory",
+                        "OwnedFiles",
+                        "Group",
+                        "KitVerdicts",
+                        "ListenerFolder",
+                        "PackedRun",
+                        "PartFiles",
+                        "Revision",
+                        "RunFolder");
+    }
+
+    /** Returns the top-level classes of all modules that call or reference a method whose qualified name matches. */
+    private static Set<String> callers(String regex) {
+        Predicate<String> matches = Pattern.compile(regex).asMatchPredicate();
+        return Stream.concat(CLASSES.stream(), RESULTS.stream())
+                .filter(type -> type.getCodeUnitAccessesFromSelf().stream()
+                        .anyMatch(access -> matches.test(access.getTargetOwner().getName() + '.' + access.getName())))
+                .map(type -> type.getName().replaceAll(".*[.]|[$].*", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 
     @Test
     void shouldListAsPlannedOnlyWhatIsMissing() {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -82,11 +83,13 @@ final class NewCommand implements Callable<Integer> {
         }
         final Path project =
                 (folder == null ? Path.of(checked) : folder).toAbsolutePath().normalize();
-        if (Files.exists(project)) {
+        if (Files.exists(project, LinkOption.NOFOLLOW_LINKS)) {
             throw TransportException.badRequest(project + " exists already: choose another name or folder");
         }
         final String launcher = settings.home().resolve("fizeau").toString();
         try {
+            Files.createDirectories(project.getParent());
+            Files.createDirectory(project);
             final String version = writeRepository(project.resolve("repository/io/fizeau/fizeau-core"));
             writeProject(project, launcher, version);
         } catch (final IOException e) {

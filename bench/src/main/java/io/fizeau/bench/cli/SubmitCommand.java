@@ -8,6 +8,7 @@ import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -86,6 +87,8 @@ final class SubmitCommand implements Callable<Integer> {
         }
         try {
             final Path job = folder.resolve("job.sh");
+            Files.createDirectories(runs);
+            Files.createDirectory(folder);
             Files.createDirectories(folder.resolve("parts"));
             Files.createDirectories(folder.resolve("logs"));
             Files.writeString(job, script);
@@ -99,6 +102,8 @@ final class SubmitCommand implements Callable<Integer> {
             text.println("How far it is: ./fizeau status " + folder);
             text.println("To end it:     scancel " + String.join(" ", jobs));
             return FizeauCommand.OK;
+        } catch (final FileAlreadyExistsException e) {
+            throw TransportException.badRequest(e.getFile() + " exists already: choose another --label or --out", e);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + folder + ": " + e.getMessage(), e);
         }

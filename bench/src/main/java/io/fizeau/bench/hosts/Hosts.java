@@ -9,7 +9,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.registry.PluginLoader;
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Lifeline;
 import io.fizeau.transports.link.Link;
@@ -95,7 +95,7 @@ final class Hosts implements Link {
     Hosts(final List<String> names, final Via via, final String plugins, final LaunchSettings settings) {
         this.plugins = plugins;
         try {
-            this.folder = Files.createTempDirectory("fizeau");
+            this.folder = ScratchDirectory.create("fizeau");
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -322,7 +322,7 @@ final class Hosts implements Link {
     private void disconnect() {
         hosts.forEach(Host::close);
         try {
-            OutputFile.delete(folder);
+            ScratchDirectory.delete(folder);
         } catch (final IOException e) {
             System.err.println("left behind: " + folder);
         }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The files that a fork leaves for whoever drives JMH: its notes, whose path it is given, and two beside them. Stateless and
@@ -59,10 +61,10 @@ public final class ForkFiles {
          * @throws IOException if it cannot be written. What was written of it is removed, and its space on the disk is free again.
          */
         public static void write(final Path file, final byte[] bytes) throws IOException {
-            final Path aside = file.resolveSibling(
-                    file.getFileName() + "." + ProcessHandle.current().pid() + ".tmp");
+            final Path aside = file.resolveSibling(file.getFileName() + "."
+                    + Long.toHexString(ThreadLocalRandom.current().nextLong()) + ".tmp");
             try {
-                Files.write(aside, bytes);
+                Files.write(aside, bytes, StandardOpenOption.CREATE_NEW);
                 Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             } catch (final IOException e) {
                 try {

@@ -13,6 +13,7 @@ import io.fizeau.bench.settings.BenchmarkJvm;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.link.namespace.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -219,7 +220,7 @@ public final class ForkJvm {
 
         ForkNotes() {
             try {
-                this.directory = Files.createTempDirectory("fizeau-notes");
+                this.directory = ScratchDirectory.create("fizeau-notes");
             } catch (final IOException e) {
                 throw TransportException.badRequest("no room for a temporary directory: " + e.getMessage(), e);
             }
@@ -280,7 +281,7 @@ public final class ForkJvm {
         @Override
         public void close() {
             try {
-                TemporaryTree.delete(directory);
+                ScratchDirectory.delete(directory);
             } catch (final IOException ignored) {
                 // Some small files among the temporary ones.
             }

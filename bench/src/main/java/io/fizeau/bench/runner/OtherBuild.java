@@ -8,6 +8,7 @@ import io.fizeau.bench.settings.BenchmarkJvm;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.file.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -145,7 +146,7 @@ public record OtherBuild(String asked, Path jar, BuildFacts facts, Map<String, B
          * @throws TransportException if there is none; the message says what the other build said instead.
          */
         Map<String, Object> ask(final long timeoutS, final Consumer<String> onTest, final List<String> question) {
-            try (TemporaryTree tree = new TemporaryTree(Files.createTempDirectory("fizeau-question"))) {
+            try (TemporaryTree tree = new TemporaryTree(ScratchDirectory.create("fizeau-question"))) {
                 final Path errors = tree.root().resolve("errors.txt");
                 copyStatement(tree.root());
                 // Through a file, so that nothing that the other build started can hold this thread in a read.

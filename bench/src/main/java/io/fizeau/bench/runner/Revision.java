@@ -3,6 +3,7 @@ package io.fizeau.bench.runner;
 import io.fizeau.bench.runfolder.BuildFacts.Git;
 import io.fizeau.bench.settings.LaunchSettings.Terminal;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +73,7 @@ public record Revision(String asked, String commit, Path home, Path directory) {
             deleteForgotten();
             if (!Files.isRegularFile(jar)) {
                 Files.createDirectories(directory);
-                try (TemporaryTree source = new TemporaryTree(Files.createTempDirectory(directory, SOURCE))) {
+                try (TemporaryTree source = new TemporaryTree(ScratchDirectory.create(directory, SOURCE))) {
                     export(source.root());
                     make(source, terminal);
                     // In its place only when it is whole; whoever builds the same at the same time makes the same.
@@ -101,7 +102,7 @@ public record Revision(String asked, String commit, Path home, Path directory) {
             for (final Path source : sources) {
                 try {
                     if (Files.getLastModifiedTime(source).toInstant().isBefore(recently)) {
-                        TemporaryTree.delete(source);
+                        ScratchDirectory.delete(source);
                     }
                 } catch (final IOException ignored) {
                     // Another process was faster, or it is another user's: no reason not to measure.

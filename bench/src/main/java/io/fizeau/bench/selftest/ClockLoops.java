@@ -1,13 +1,13 @@
 package io.fizeau.bench.selftest;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.link.namespace.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.agrona.IoUtil;
 
 /** Tight loops of nothing but readings of the clock. Stateless. */
 final class ClockLoops {
@@ -39,7 +39,7 @@ final class ClockLoops {
     /** The same in C, compiled here and now. Takes about a second. */
     static Compiled inC() {
         try {
-            final Path directory = Files.createTempDirectory("fizeau-clock");
+            final Path directory = ScratchDirectory.create("fizeau-clock");
             final Path source = directory.resolve(SOURCE);
             final Path program = directory.resolve("clock_cost");
             try (InputStream in = ClockLoops.class.getResourceAsStream(SOURCE)) {
@@ -49,7 +49,7 @@ final class ClockLoops {
                 Files.copy(in, source);
                 return compileAndRun(source, program);
             } finally {
-                IoUtil.delete(directory.toFile(), true);
+                ScratchDirectory.delete(directory);
             }
         } catch (final IOException | TransportException e) {
             return new Compiled(Double.NaN, "the loop in C does not run here: " + e.getMessage());

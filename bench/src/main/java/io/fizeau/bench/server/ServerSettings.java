@@ -4,9 +4,11 @@ import io.fizeau.bench.pin.CpuSet;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Sends;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.datagram.trace.Trace;
 import io.fizeau.transports.datagram.trace.TraceFile;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * How a server runs.
@@ -62,6 +63,8 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
 
     /** Traces on their way from a server process to the one that measures: in a directory that is there for a moment. Stateless. */
     static final class TraceFolder {
+        private static final String PREFIX = "fizeau-traces";
+
         private TraceFolder() {}
 
         /** Leaves traces in a directory; returns its path, or nothing if there are none. */
@@ -70,13 +73,13 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
                 return "";
             }
             try {
-                final Path directory = Files.createTempDirectory("fizeau-traces");
+                final Path directory = ScratchDirectory.create(PREFIX);
                 try {
                     for (final Trace trace : traces) {
                         TraceFile.write(directory, trace);
                     }
                 } catch (final IOException e) {
-                    take(directory, trace -> {});
+                    ScratchDirectory.delete(directory);
                     throw e;
                 }
                 return directory.toString();
@@ -88,12 +91,16 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
 
         /** Takes them from there, and removes the directory. What cannot be read counts as not traced. */
         static void take(final Path directory, final Consumer<Trace> taker) {
-            try (Stream<Path> files = Files.list(directory)) {
-                for (final Path file : files.toList()) {
+            // The server chooses the path, and it may run on another host.
+            if (!String.valueOf(directory.getFileName()).startsWith(PREFIX) || !ScratchDirectory.exists(directory)) {
+                System.err.println("traces skipped: the server did not name a trace directory on this host");
+                return;
+            }
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, '*' + TraceFile.SUFFIX)) {
+                for (final Path file : files) {
                     taker.accept(TraceFile.read(file));
-                    Files.delete(file);
                 }
-                Files.delete(directory);
+                ScratchDirectory.delete(directory);
             } catch (final IOException e) {
                 System.err.println("traces cannot be taken over: " + e);
             }

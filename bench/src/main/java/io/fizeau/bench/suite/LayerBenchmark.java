@@ -10,12 +10,12 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.keys.KeyFolder;
 import io.fizeau.transports.keys.KeyMaker;
 import io.fizeau.transports.keys.KeyRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.spec.AlgorithmParameterSpec;
@@ -31,7 +31,6 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -104,9 +103,9 @@ public class LayerBenchmark extends BaseBenchmark {
 
     /** Removes the keys. */
     @TearDown(Level.Trial)
-    public void removeKeys() {
+    public void removeKeys() throws IOException {
         if (folder != null) {
-            IoUtil.delete(folder.toFile(), false);
+            ScratchDirectory.delete(folder);
         }
     }
 
@@ -162,7 +161,7 @@ public class LayerBenchmark extends BaseBenchmark {
         if (!options.contains(KeyFolder.KEYS)) {
             return Settings.of(layer, options, Map.of());
         }
-        folder = Files.createTempDirectory("fizeau-keys");
+        folder = ScratchDirectory.create("fizeau-keys");
         final Path keys =
                 KeyMaker.make(folder.resolve("keys"), KeyRequest.forThisHost()).path();
         return Settings.of(layer, options, Map.of(KeyFolder.KEYS.name(), keys.toString()));

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.fizeau.bench.runfolder.BuildFacts.Git;
 import io.fizeau.bench.settings.LaunchSettings.Terminal;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.file.ScratchDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -140,7 +141,7 @@ class RevisionTest {
 
     /** As a build that was killed. */
     private static void leaveBehind(Path kept) throws IOException {
-        Path source = Files.createDirectories(kept.resolve("source1"));
+        Path source = ScratchDirectory.create(Files.createDirectories(kept), "source");
         Files.setLastModifiedTime(source, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class TemporaryTreeTest {
 
     @Test
     void shouldWaitForWhatStillWritesWhileItEnds() throws IOException {
-        Path root = Files.createDirectory(directory.resolve("tree"));
+        Path root = ScratchDirectory.create(directory, "tree");
         TemporaryTree tree = new TemporaryTree(root);
         Process process = tree.start(new ProcessBuilder(
                         "sh",

@@ -1,6 +1,6 @@
 package io.fizeau.results.artifact;
 
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -69,20 +70,24 @@ final class ReferenceFolder {
                         failed + " of " + read.manifest().forks().size() + " forks failed");
             }
             for (final String name : LEFT_OUT) {
-                OutputFile.delete(folder.resolve(name));
+                ScratchDirectory.deleteEntry(made, folder.resolve(name));
             }
             refuseNamesOf(folder);
         }
         return chosen;
     }
 
-    /** Packs a checked folder into the place of the run of that name. */
-    void replace(final String name, final Path folder) throws IOException {
+    /** Packs a checked folder as the named run. Returns the new path of an unpacked folder of that name, if any. */
+    Optional<Path> replace(final String name, final Path folder) throws IOException {
         Files.createDirectories(reference);
         PackedRun.write(folder, reference.resolve(name + ".zip"));
-        // A folder of that name would hide the file.
-        OutputFile.delete(of(name));
-        OutputFile.delete(folder);
+        if (!Files.exists(of(name))) {
+            return Optional.empty();
+        }
+        // The user unpacked this folder and may have added files, but it would hide the archive.
+        final Path backups = Files.createDirectories(reference.resolveSibling("replaced"));
+        return Optional.of(Files.move(
+                of(name), Files.createTempDirectory(backups, name + '-').resolve(name)));
     }
 
     /** Names of hosts and users are the run's own to leave out; the path of this tree is only known here. */

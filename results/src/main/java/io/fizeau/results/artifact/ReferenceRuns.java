@@ -1,9 +1,8 @@
 package io.fizeau.results.artifact;
 
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -48,8 +48,7 @@ final class ReferenceRuns {
         command.addAll(run.arguments(out));
         final long start = System.nanoTime();
         try {
-            OutputFile.delete(made);
-            Files.createDirectories(made);
+            ScratchDirectory.recreate(made);
             final CommandRunner.Ended ended = runner.run(command, log(home, run.name()), LONGEST_SILENCE, progress);
             // Status 1 of a sweep: some transport holds no rate, which is a result. Of a run: forks failed, which the
             // check sees.
@@ -71,8 +70,12 @@ final class ReferenceRuns {
         final List<StepResult> results = new ArrayList<>();
         ready.forEach((name, folder) -> {
             try {
-                reference.replace(name, folder);
-                results.add(StepResult.done("results/reference/" + name, "the new one"));
+                final String backup = reference
+                        .replace(name, folder)
+                        .map(path -> "; the unpacked folder was moved to " + path)
+                        .orElse("");
+                ScratchDirectory.deleteEntry(Objects.requireNonNull(folder.getParent()), folder);
+                results.add(StepResult.done("results/reference/" + name, "the new one" + backup));
             } catch (final IOException e) {
                 results.add(StepResult.failed("results/reference/" + name, e + "; the new one is in " + folder));
             }

@@ -9,9 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.UUID;
 
 /**
  * Writes files to where the user wants them. A regular file appears whole or stays as it was. A symbolic link is followed and stays a
@@ -52,8 +51,7 @@ public final class OutputFile {
             return;
         }
         final Path target = target(file);
-        final Path aside = target.resolveSibling(
-                target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
+        final Path aside = temporarySibling(target);
         try {
             Files.write(aside, content, StandardOpenOption.CREATE_NEW);
             replace(target, aside);
@@ -65,7 +63,7 @@ public final class OutputFile {
     /**
      * Gives the content of a finished file to another, and removes the first.
      *
-     * @param aside the finished file, in the same folder as the other.
+     * @param aside the finished file, on the same file system as the other.
      * @param file what gets the content; need not be there.
      * @throws IOException if the file cannot be written.
      */
@@ -78,8 +76,8 @@ public final class OutputFile {
         } else if (Files.isSymbolicLink(file)) {
             // The link may lead to another file system, onto which nothing can be moved at once.
             final Path target = target(file);
-            final Path beside = target.resolveSibling(String.valueOf(aside.getFileName()));
-            Files.copy(aside, beside, StandardCopyOption.REPLACE_EXISTING);
+            final Path beside = temporarySibling(target);
+            Files.copy(aside, beside);
             replace(target, beside);
             Files.delete(aside);
         } else {
@@ -87,20 +85,8 @@ public final class OutputFile {
         }
     }
 
-    /**
-     * Deletes a file, or a folder with all that is in it.
-     *
-     * @param file need not be there.
-     * @throws IOException if something cannot be deleted.
-     */
-    public static void delete(final Path file) throws IOException {
-        if (Files.exists(file)) {
-            try (Stream<Path> inside = Files.walk(file)) {
-                for (final Path each : inside.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(each); // another process may delete the same
-                }
-            }
-        }
+    private static Path temporarySibling(final Path file) {
+        return file.resolveSibling("." + UUID.randomUUID() + ".part");
     }
 
     private static void replace(final Path file, final Path aside) throws IOException {

@@ -4,16 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.store.Ingestion.RunTarget;
 import io.fizeau.results.store.RunRecords.RecordSink;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +99,10 @@ public final class CsvExport {
         CsvFiles(final Path folder) {
             this.folder = folder;
             try {
-                Files.createDirectories(folder);
+                for (final StoreTable table : StoreTable.values()) {
+                    requireReplaceable(table);
+                }
+                ScratchDirectory.recreate(staging());
                 for (final StoreTable table : StoreTable.values()) {
                     final BufferedWriter writer = Files.newBufferedWriter(aside(table));
                     writers.put(table, writer);
@@ -104,6 +111,21 @@ public final class CsvExport {
             } catch (final IOException e) {
                 close();
                 throw ResultsException.unwritable(folder, e);
+            }
+        }
+
+        /** The user names only the directory, so a file in it is replaced only if it has the header of an export. */
+        private void requireReplaceable(final StoreTable table) throws IOException {
+            final Path file = folder.resolve(table.label() + ".csv");
+            if (Files.isRegularFile(file) && Files.size(file) > 0) {
+                final byte[] header = Csv.line(table.columns()).getBytes(StandardCharsets.UTF_8);
+                try (InputStream in = Files.newInputStream(file)) {
+                    if (!Arrays.equals(header, in.readNBytes(header.length))) {
+                        throw new ResultsException(
+                                file
+                                        + ": exists and does not have the columns of this export; move it, or choose another --out");
+                    }
+                }
             }
         }
 
@@ -148,18 +170,24 @@ public final class CsvExport {
 
         @Override
         public void close() {
-            for (final Map.Entry<StoreTable, BufferedWriter> entry : writers.entrySet()) {
-                try {
-                    entry.getValue().close();
-                    Files.deleteIfExists(aside(entry.getKey()));
-                } catch (final IOException e) {
-                    throw new UncheckedIOException(e);
+            try {
+                for (final BufferedWriter writer : writers.values()) {
+                    writer.close();
                 }
+                if (ScratchDirectory.exists(staging())) {
+                    ScratchDirectory.delete(staging());
+                }
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
 
+        private Path staging() {
+            return folder.resolve(".csv-staging");
+        }
+
         private Path aside(final StoreTable table) {
-            return folder.resolve('.' + table.label() + ".csv.part");
+            return staging().resolve(table.label() + ".csv");
         }
     }
 }

@@ -24,7 +24,7 @@ final class DuckDb implements AutoCloseable {
     /**
      * {@return a new one}
      *
-     * @param spill where it may put what does not fit into memory; made when it is needed.
+     * @param spill where it may put what does not fit into memory; made when it is needed. Empty disables spilling.
      * @throws ResultsException if DuckDB cannot run on this platform.
      */
     static DuckDb open(final Path spill) {

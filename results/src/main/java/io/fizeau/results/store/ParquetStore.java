@@ -1,6 +1,6 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.store.CsvExport.ExportReport;
@@ -108,7 +108,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
                         + ": holds Parquet files and no store.json that says what they are: take another folder with"
                         + " --out, or remove this one and export again");
             }
-            OutputFile.delete(PartFiles.aside(folder));
+            ScratchDirectory.recreate(PartFiles.aside(folder));
             final ParquetStore store = new ParquetStore(
                     folder,
                     lock,
@@ -268,7 +268,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         tables.close();
         duckDb.close();
         try {
-            OutputFile.delete(PartFiles.aside(folder));
+            ScratchDirectory.delete(PartFiles.aside(folder));
         } catch (final IOException e) {
             throw ResultsException.unwritable(folder, e);
         } finally {

@@ -4,14 +4,17 @@ import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Writes and removes the Parquet files of parts. Each is written aside and moved, so that it appears whole. One thread. */
@@ -19,6 +22,7 @@ final class PartFiles {
     private static final String COLOURS = "colours.json";
     private static final String ASIDE = ".aside";
     private static final String ENDING = ".parquet";
+    private static final Pattern PART_FILE = Pattern.compile("month=[^/]+/(\\d{6,})\\.parquet$");
 
     private final Path folder;
     private final DuckDb duckDb;
@@ -77,12 +81,12 @@ final class PartFiles {
                         parts.stream().map(part -> part.file(folder, table)).toList());
     }
 
-    /** Removes all Parquet files that belong to none of the parts. */
+    /** Deletes the files of all other parts. Keeps Parquet files that are not named like a part. */
     void removeOthers(final Set<String> parts) {
         try {
             for (final Path file : parquet(folder)) {
-                final String name = String.valueOf(file.getFileName());
-                if (!parts.contains(name.substring(0, name.length() - ENDING.length()))) {
+                final Matcher name = PART_FILE.matcher(file.toUri().getPath());
+                if (name.find() && !parts.contains(name.group(1))) {
                     Files.delete(file);
                 }
             }
@@ -107,11 +111,13 @@ final class PartFiles {
 
     /** Puts the colours of the transports beside the tables, so that a transport has the same in the report and in a notebook. */
     static void copyColours(final Path folder) {
-        final Path aside = folder.resolve('.' + COLOURS + ".part");
+        final Path file = folder.resolve(COLOURS);
         try (InputStream colours = Objects.requireNonNull(
                 PartFiles.class.getResourceAsStream("/io/fizeau/results/report/" + COLOURS), "the jar holds it")) {
-            Files.copy(colours, aside, StandardCopyOption.REPLACE_EXISTING);
-            OutputFile.publish(aside, folder.resolve(COLOURS));
+            // An existing file may be the user's, or contain the user's edits.
+            if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                OutputFile.write(file, new String(colours.readAllBytes(), StandardCharsets.UTF_8));
+            }
         } catch (final IOException e) {
             throw ResultsException.unwritable(folder, e);
         }

@@ -88,9 +88,7 @@ record StoreLedger(String schema, int next, List<Part> parts, List<Entry> runs) 
 
     /** Puts it in place of the one that was there. */
     void write(final Path folder) throws IOException {
-        final Path aside = folder.resolve('.' + FILE + ".part");
-        Files.write(aside, JSON.writeValueAsBytes(this));
-        OutputFile.publish(aside, folder.resolve(FILE));
+        OutputFile.write(folder.resolve(FILE), JSON.writeValueAsString(this));
     }
 
     /** {@return the files of a table} */

@@ -58,7 +58,8 @@ public final class StoreQuery {
                 .filter(found -> !found.parts().isEmpty())
                 .orElseThrow(() -> new ResultsException(
                         folder + ": holds no store yet: 'fizeau export' makes one from the run folders"));
-        try (DuckDb duckDb = DuckDb.open(PartFiles.aside(folder).resolve("spill"))) {
+        // A query writes nothing, so it cannot interfere with the scratch directory of a concurrent export.
+        try (DuckDb duckDb = DuckDb.open(Path.of(""))) {
             final Connection connection = duckDb.connection();
             checkSelect(connection, sql);
             final Set<String> readable = new TreeSet<>();

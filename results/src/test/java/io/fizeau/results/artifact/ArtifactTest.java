@@ -59,6 +59,8 @@ class ArtifactTest {
 
         final Path reference = tree.home().resolve("results/reference/quick");
         assertThat(reference).doesNotExist();
+        assertThat(tree.home().resolve("results/replaced")).isDirectoryRecursivelyContaining("glob:**/quick/old.txt");
+        assertThat(out.toString()).contains("the unpacked folder was moved to ");
         assertThat(reference.resolveSibling("quick.zip")).isRegularFile();
         final Run run = RunReader.read(reference);
         assertThat(run.rows().get(0).forks()).hasSize(2);

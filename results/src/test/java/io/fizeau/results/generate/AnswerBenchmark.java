@@ -1,6 +1,6 @@
 package io.fizeau.results.generate;
 
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class AnswerBenchmark {
      * @param args rows of a run and forks of a row; {@code target/results.jar} must have been built.
      */
     public static void main(final String[] args) throws Exception {
-        final Path folder = Files.createTempDirectory("fizeau-answer-benchmark");
+        final Path folder = ScratchDirectory.create("fizeau-answer-benchmark");
         try {
             new RunGenerator(1)
                     .rows(Integer.parseInt(args[0]))
@@ -44,7 +44,7 @@ public final class AnswerBenchmark {
             time("report of a comparison", List.of("report", sides.get(0), sides.get(1), "--out", page.toString()));
             System.out.println("  " + Files.size(page) / 1000 + " kB");
         } finally {
-            OutputFile.delete(folder);
+            ScratchDirectory.delete(folder);
         }
     }
 

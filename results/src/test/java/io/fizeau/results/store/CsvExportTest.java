@@ -1,6 +1,7 @@
 package io.fizeau.results.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.results.store.CsvExport.ExportReport;
 import java.io.IOException;
@@ -16,6 +17,20 @@ class CsvExportTest {
 
     @TempDir
     private Path temp;
+
+    @Test
+    void shouldReplaceOnlyTheFilesOfAnEarlierExport() throws IOException {
+        final List<Path> runs = List.of(StoreFixture.run(temp.resolve("runs"), "csv", 1, 8_000));
+        final Path colours = Files.writeString(temp.resolve("colours.json"), "mine");
+        CsvExport.write(runs, temp, SILENT);
+        assertThat(CsvExport.write(runs, temp, SILENT).read()).isEqualTo(1);
+        final Path rows = Files.writeString(temp.resolve("rows.csv"), "mine");
+
+        assertThatThrownBy(() -> CsvExport.write(runs, temp, SILENT)).hasMessageContaining("rows.csv: exists");
+
+        assertThat(rows).hasContent("mine");
+        assertThat(colours).hasContent("mine");
+    }
 
     @Test
     void shouldWriteTheColumnsThatNotebooksRead() throws IOException {

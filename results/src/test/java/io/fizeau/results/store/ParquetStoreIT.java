@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.store.CsvExport.ExportReport;
 import java.io.IOException;
@@ -32,6 +32,21 @@ class ParquetStoreIT {
     void setUp() {
         runs = temp.resolve("runs");
         store = temp.resolve("store");
+    }
+
+    @Test
+    void shouldKeepUserFilesInTheStore() throws IOException {
+        final Path run = StoreFixture.run(runs, "run", 1, 8_000);
+        export(run);
+        final Path parquet = Files.writeString(store.resolve("forks/month=2026-01/mine.parquet"), "mine");
+        export(run);
+        final Path notes =
+                Files.writeString(Files.createDirectory(store.resolve(".aside")).resolve("notes"), "mine");
+
+        assertThatThrownBy(() -> export(run)).hasMessageContaining("not a scratch directory");
+
+        assertThat(parquet).hasContent("mine");
+        assertThat(notes).hasContent("mine");
     }
 
     @Test
@@ -94,7 +109,7 @@ class ParquetStoreIT {
         final Path gone = StoreFixture.run(runs, "gone", 1, 9_000);
         final Path there = StoreFixture.run(runs, "there", 1, 8_000);
         export(gone, there);
-        OutputFile.delete(gone);
+        Files.move(gone, temp.resolve("moved"));
         export(there);
         assertThat(runNames()).hasSize(2);
 
@@ -181,6 +196,7 @@ class ParquetStoreIT {
         export(run);
         final Path part = ApacheParquet.files(store, StoreTable.FORKS).get(0);
         final Path orphan = Files.copy(part, part.resolveSibling("000002.parquet"));
+        ScratchDirectory.recreate(store.resolve(".aside"));
         final Path aside = Files.createDirectories(store.resolve(".aside/forks/month=2026-01"))
                 .resolve("000003.parquet");
         Files.writeString(aside, "half");

@@ -1,6 +1,6 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.generate.RunGenerator;
 import io.fizeau.results.store.CsvExport.ExportReport;
 import java.io.File;
@@ -64,7 +64,7 @@ public final class StoreBenchmark {
             return;
         }
         final int[] sizes = Stream.of(args).mapToInt(Integer::parseInt).toArray();
-        final Path folder = Files.createTempDirectory("fizeau-store-benchmark");
+        final Path folder = ScratchDirectory.create("fizeau-store-benchmark");
         try {
             final long startNs = System.nanoTime();
             IntStream.range(0, sizes[0]).forEach(i -> generate(folder.resolve("runs"), i, sizes));
@@ -77,7 +77,7 @@ public final class StoreBenchmark {
             process("export", folder);
             process("query", folder);
         } finally {
-            OutputFile.delete(folder);
+            ScratchDirectory.delete(folder);
         }
     }
 
