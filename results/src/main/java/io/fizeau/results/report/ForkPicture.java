@@ -35,7 +35,7 @@ final class ForkPicture {
         for (final Map.Entry<String, List<SuiteLine>> group : screen.groups().entrySet()) {
             final double[] all = group.getValue().stream()
                     .flatMapToDouble(line -> Arrays.stream(screen.forksNs(line)))
-                    .filter(ns -> ns > 0)
+                    .filter(ForkPicture::isDrawable)
                     .toArray();
             if (all.length > 0) {
                 y = group(body, screen, group.getKey(), group.getValue(), new Axis(all), y + LINE);
@@ -54,6 +54,11 @@ final class ForkPicture {
                         WIDTH + 2 * MARGIN,
                         attributes,
                         body);
+    }
+
+    /** Excludes impossible latencies, which would give the logarithmic axis an unbounded number of ticks. */
+    private static boolean isDrawable(final double ns) {
+        return ns >= 1e-3 && ns <= 1e18;
     }
 
     /** Draws from a height downwards, and returns the height below it. */
@@ -80,7 +85,7 @@ final class ForkPicture {
             y += LINE;
             text(body, 0, y, "", line.transport());
             for (final double ns : screen.forksNs(line)) {
-                if (ns > 0) {
+                if (isDrawable(ns)) {
                     body.append(String.format(
                             Locale.ROOT,
                             "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\" opacity=\"0.6\"/>%n",

@@ -35,7 +35,7 @@ final class MachineRules {
     /** Of the time between two readings, what garbage collection or safepoints may take in either process. */
     static final double MAX_PAUSE_SHARE = 0.01;
 
-    private static final Pattern RANGES = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*");
+    private static final Pattern RANGES = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
     private static final String SPIN = "spin";
     private static final List<String> POINTS = List.of("p50", "p99");
     /** Of two estimates that are both shown. */
