@@ -142,6 +142,11 @@ def _packed(path):
     return path if path.suffix == ".zip" else path.with_name(path.name + ".zip")
 
 
+def _is_run(path):
+    """Whether a folder is a run. Only ``./fizeau`` opens the files of a run, because they are untrusted."""
+    return any(os.path.lexists(path / name) for name in ("manifest.json", "job.json"))
+
+
 def folders(*named):
     """The runs that are meant, in the order named. A packed run goes by its name without ``.zip``, as in the tables."""
     given = list(named) or [p for p in os.environ.get("FIZEAU_RUNS", "").split(os.pathsep) if p]
@@ -151,10 +156,10 @@ def folders(*named):
         path = next((p for p in places if p.exists() or _packed(p).is_file()), places[0])
         if path.suffix == ".zip" and not path.with_suffix("").exists():
             path = path.with_suffix("")
-        if (path / "manifest.json").exists() or path.is_file() or not path.exists() and _packed(path).is_file():
+        if _is_run(path) or path.is_file() or not path.exists() and _packed(path).is_file():
             found.append(path)
         elif path.is_dir():
-            inside = {p.parent for p in path.glob("*/manifest.json")}
+            inside = {p for p in path.iterdir() if _is_run(p)}
             found += sorted(inside | {p.with_suffix("") for p in path.glob("*.zip")})
         else:
             raise Missing(f"there is no run folder {each}")
@@ -179,8 +184,9 @@ def export(paths):
     done = _call("export", "--format", "csv", "--out", out, *paths)
     if not (pathlib.Path(out) / "runs.csv").exists():
         raise RuntimeError(_said(done) or f"./fizeau export ended with {done.returncode}")
-    if done.returncode != 0:
-        print(_said(done))
+    for line in done.stderr.splitlines():
+        if line.startswith("fizeau: "):
+            print(line)
     return out
 
 

@@ -7,6 +7,7 @@ import io.fizeau.bench.timeline.TracedRun;
 import io.fizeau.bench.timeline.TracedRun.TracedConnection;
 import io.fizeau.bench.timeline.TracedWay;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.ControlCharacters;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,8 +15,10 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** What happened to single messages of a run. */
 @Command(
@@ -55,13 +58,20 @@ final class ExplainCommand implements Callable<Integer> {
             description = "client or server: who sent it; default: ${DEFAULT-VALUE}")
     private TracedConnection.End from = TracedConnection.End.CLIENT;
 
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
     ExplainCommand(final LaunchSettings settings) {
         this.settings = settings;
     }
 
     @Override
     public Integer call() {
-        final TracedRun traced = TracedRun.read(settings.runs(), run);
+        final TracedRun traced = TracedRun.read(
+                settings.runs(),
+                run,
+                warning ->
+                        spec.commandLine().getErr().println("fizeau explain: " + ControlCharacters.escaped(warning)));
         final PrintStream out = settings.terminal().out();
         if (message == null) {
             list(out, traced);
@@ -98,7 +108,12 @@ final class ExplainCommand implements Callable<Integer> {
         }
         final TracedWay.Message told = messages.get((int) index);
         final MessageTimeline story = MessageTimeline.of(way, told);
-        out.printf(Locale.ROOT, "Message %d from the %s, %s%n%n", index, name(from), chosen.name());
+        out.printf(
+                Locale.ROOT,
+                "Message %d from the %s, %s%n%n",
+                index,
+                name(from),
+                ControlCharacters.escaped(chosen.name()));
         out.println("  since accepted          gap  end     what");
         long beforeNs = 0;
         for (final Step step : story.steps()) {
@@ -113,14 +128,14 @@ final class ExplainCommand implements Callable<Integer> {
         }
         out.println();
         out.println("It " + story.ending());
-        chosen.remarks().forEach(remark -> out.println("Note: " + remark));
+        chosen.remarks().forEach(remark -> out.println("Note: " + ControlCharacters.escaped(remark)));
     }
 
     private void list(final PrintStream out, final TracedRun traced) {
         for (int i = 0; i < traced.connections().size(); i++) {
             final TracedConnection each = traced.connections().get(i);
-            out.printf(Locale.ROOT, "Connection %d: %s%n", i + 1, each.name());
-            each.remarks().forEach(remark -> out.println("  Note: " + remark));
+            out.printf(Locale.ROOT, "Connection %d: %s%n", i + 1, ControlCharacters.escaped(each.name()));
+            each.remarks().forEach(remark -> out.println("  Note: " + ControlCharacters.escaped(remark)));
             if (connection == null || connection == i + 1) {
                 each.way(from).ifPresent(way -> list(out, way));
             }

@@ -4,6 +4,7 @@ import io.fizeau.bench.runfolder.BuildFacts;
 import io.fizeau.bench.runner.Rounds.RunOutcome;
 import io.fizeau.bench.settings.LaunchSettings;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.ControlCharacters;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -139,7 +140,7 @@ public final class FizeauCommand {
         }
 
         private static String oneLine(final String text) {
-            return text.strip().replaceAll("\\s*\\R\\s*", " ");
+            return ControlCharacters.escaped(text.strip().replaceAll("\\s*\\R\\s*", " "));
         }
     }
 }

@@ -4,6 +4,8 @@ import io.fizeau.bench.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunFile;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.transports.datagram.trace.Trace;
 import io.fizeau.transports.datagram.trace.TraceFile;
 import io.fizeau.transports.datagram.trace.TraceHeader;
@@ -17,7 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The traced connections of a run.
@@ -35,19 +38,23 @@ public record TracedRun(List<TracedConnection> connections) {
      *
      * @param runs where run folders are kept.
      * @param given a run folder or a packed run, or the name of one.
+     * @param warnings receives one line for each kind of entry that is ignored.
      * @return the connections, at least one.
      * @throws TransportException if there is no such run, it has no traces, or one of them cannot be read; one line.
      */
-    public static TracedRun read(final Path runs, final Path given) {
+    public static TracedRun read(final Path runs, final Path given, final Consumer<String> warnings) {
         final Path run = Files.exists(given) || PackedRun.file(given).isPresent() ? given : runs.resolve(given);
-        final Path files = files(run);
-        if (!Files.isDirectory(files)) {
+        if (!Files.isDirectory(run) && PackedRun.file(run).isEmpty()) {
             throw TransportException.badRequest("RUN " + given + ": there is no such folder, here or below " + runs);
         }
-        final Path folder = files.resolve(RunFolder.TRACES);
         final List<TracedConnection> connections = new ArrayList<>();
-        final List<Path> forks = Files.isDirectory(folder) ? sorted(folder) : List.of();
-        forks.stream().filter(Files::isDirectory).forEach(fork -> connections.addAll(ofFork(fork)));
+        try {
+            final RunFiles files = RunFiles.open(run);
+            files.warnings().forEach(warnings);
+            tracesByFork(files).forEach((fork, traces) -> connections.addAll(ofFork(fork, traces)));
+        } catch (final ResultsException e) {
+            throw TransportException.badRequest(String.valueOf(e.getMessage()), e);
+        }
         if (connections.isEmpty()) {
             throw TransportException.badRequest(
                     run
@@ -56,42 +63,37 @@ public record TracedRun(List<TracedConnection> connections) {
         return new TracedRun(connections);
     }
 
-    private static Path files(final Path run) {
-        try {
-            return PackedRun.open(run);
-        } catch (final ResultsException e) {
-            throw TransportException.badRequest(String.valueOf(e.getMessage()));
+    private static Map<String, List<Trace>> tracesByFork(final RunFiles files) {
+        final Map<String, List<Trace>> traces = new TreeMap<>();
+        for (final RunFile file : files.list(RunFolder.TRACES + '/')) {
+            final String[] segments = file.name().split("/", -1);
+            if (segments.length == 3 && file.name().endsWith(TraceFile.SUFFIX)) {
+                try {
+                    traces.computeIfAbsent(segments[1], fork -> new ArrayList<>())
+                            .add(TraceFile.parse(file.toString(), file.readAllBytes()));
+                } catch (final IOException e) {
+                    throw TransportException.badRequest("cannot read " + file + ": " + e.getMessage(), e);
+                }
+            }
         }
+        return traces;
     }
 
-    private static List<TracedConnection> ofFork(final Path fork) {
+    private static List<TracedConnection> ofFork(final String fork, final List<Trace> ofFork) {
         final Map<Long, List<Trace>> traces = new LinkedHashMap<>();
-        for (final Path file : sorted(fork)) {
-            if (file.getFileName().toString().endsWith(TraceFile.SUFFIX)) {
-                final Trace trace = TraceFile.read(file);
-                traces.computeIfAbsent(trace.header().connectionId(), id -> new ArrayList<>())
-                        .add(trace);
-            }
+        for (final Trace trace : ofFork) {
+            traces.computeIfAbsent(trace.header().connectionId(), id -> new ArrayList<>())
+                    .add(trace);
         }
         return traces.values().stream()
                 .map(ends -> new TracedConnection(
-                        fork.getFileName().toString(),
-                        of(ends, TraceHeader.Role.CLIENT),
-                        of(ends, TraceHeader.Role.SERVER)))
+                        fork, of(ends, TraceHeader.Role.CLIENT), of(ends, TraceHeader.Role.SERVER)))
                 .sorted(Comparator.comparingLong(TracedConnection::beganNs))
                 .toList();
     }
 
     private static Optional<Trace> of(final List<Trace> traces, final TraceHeader.Role role) {
         return traces.stream().filter(trace -> trace.header().role() == role).findFirst();
-    }
-
-    private static List<Path> sorted(final Path directory) {
-        try (Stream<Path> inside = Files.list(directory)) {
-            return inside.sorted().toList();
-        } catch (final IOException e) {
-            throw TransportException.badRequest("cannot read " + directory + ": " + e.getMessage(), e);
-        }
     }
 
     /**

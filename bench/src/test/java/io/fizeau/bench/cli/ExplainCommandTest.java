@@ -6,11 +6,13 @@ import io.fizeau.bench.settings.LaunchSettings;
 import io.fizeau.bench.settings.LaunchSettings.Terminal;
 import io.fizeau.bench.timeline.Script;
 import io.fizeau.results.run.PackedRun;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.transports.datagram.session.DatagramTrace.Event;
 import io.fizeau.transports.datagram.trace.TraceFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +87,7 @@ class ExplainCommandTest {
     @Test
     void shouldReadAPackedRun() throws IOException {
         final Path folder = home.resolve("results/runs/mine");
-        PackedRun.write(folder, home.resolve("results/runs/sent.zip"));
+        PackedRun.write(RunFiles.open(folder), home.resolve("results/runs/sent.zip"));
         assertThat(run("explain", "mine")).isZero();
         final String ofFolder = out();
         out.reset();
@@ -125,5 +127,27 @@ class ExplainCommandTest {
 
         final Path broken = Files.write(second.resolve("broken.trace"), new byte[100]);
         assertRefused(broken.getFileName() + " is no trace", "explain", "mine");
+    }
+
+    @Test
+    void shouldIgnoreAndReportSymlinks() throws IOException {
+        final Path outside = home.resolve("outside");
+        TraceFile.write(outside, Script.client().sent(0, 0).trace());
+        Files.createSymbolicLink(home.resolve("results/runs/mine/traces/001"), outside);
+
+        assertThat(run("explain", "mine")).isZero();
+
+        assertThat(out()).contains("fork 000").doesNotContain("fork 001");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("ignored traces/001 (symlink)");
+    }
+
+    @Test
+    void shouldRejectAnOversizedTraceAndEscapeItsName() throws IOException {
+        try (RandomAccessFile sparse = new RandomAccessFile(
+                home.resolve("results/runs/mine/traces/000/\033.trace").toFile(), "rw")) {
+            sparse.setLength(3L << 30);
+        }
+        assertRefused("is larger than 2 GiB", "explain", "mine");
+        assertThat(err.toString(StandardCharsets.UTF_8)).doesNotContain("\033");
     }
 }

@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.results.run.RunFiles;
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +58,7 @@ class SlurmIT {
                         boxes.sh("hurry", 0);
                         return boxes.fizeau("status " + run, List.of()).awaitEnd() == 0;
                     });
-            JsonNode manifest =
-                    new ObjectMapper().readTree(run.resolve("manifest.json").toFile());
+            JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();
             assertThat(StreamSupport.stream(manifest.path("forks").spliterator(), false))
                     .hasSize(4)

@@ -4,6 +4,7 @@ import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ final class ReferenceFolder {
     /** Packs a checked folder as the named run. Returns the new path of an unpacked folder of that name, if any. */
     Optional<Path> replace(final String name, final Path folder) throws IOException {
         Files.createDirectories(reference);
-        PackedRun.write(folder, reference.resolve(name + ".zip"));
+        PackedRun.write(RunFiles.open(folder), reference.resolve(name + ".zip"));
         if (!Files.exists(of(name))) {
             return Optional.empty();
         }

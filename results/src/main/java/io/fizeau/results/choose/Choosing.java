@@ -65,6 +65,13 @@ public final class Choosing {
             return false;
         }
         final Manifest manifest = run.manifest();
+        // Evaluated before any state changes, so that a run that fails contributes nothing.
+        final List<Evidence> readings = new ArrayList<>();
+        final List<Compressed> compressions = new ArrayList<>();
+        for (final Row row : run.rows()) {
+            RowReading.of(run, row, needs).ifPresent(readings::add);
+            Compressed.of(run, row, needs.data()).ifPresent(compressions::add);
+        }
         used.add(run.name());
         machines.add(Machines.text(manifest));
         for (final TransportEntry entry : manifest.transports()) {
@@ -75,12 +82,9 @@ public final class Choosing {
                         (a, b) -> a.startedAt.compareTo(b.startedAt) >= 0 ? a : b);
             }
         }
-        for (final Row row : run.rows()) {
-            RowReading.of(run, row, needs).ifPresent(evidence::add);
-            Compressed.of(run, row, needs.data())
-                    .ifPresent(found -> compressed.merge(
-                            found.spec(), found, (a, b) -> a.startedAt().compareTo(b.startedAt()) >= 0 ? a : b));
-        }
+        evidence.addAll(readings);
+        compressions.forEach(found ->
+                compressed.merge(found.spec(), found, (a, b) -> a.startedAt().compareTo(b.startedAt()) >= 0 ? a : b));
         final List<String> command = manifest.commandLine();
         for (int i = 0; i + 1 < command.size(); i++) {
             if (command.get(i).equals("--plugin")) {

@@ -127,7 +127,9 @@ final class ChooseCommand implements Callable<Integer> {
         RunReader.readEach(
                 locations,
                 run -> {
-                    if (!seen.add(run.identity())) {
+                    notices.addAll(run.files().warnings());
+                    run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
+                    if (seen.contains(run.identity())) {
                         notices.add(run.location() + ": is a run that is here already; it counts once");
                     } else if (here.isPresent()
                             && !Machines.text(run.manifest()).equals(here.get())) {
@@ -136,6 +138,7 @@ final class ChooseCommand implements Callable<Integer> {
                         notices.add(run.location()
                                 + ": has no manifest, so nobody knows what its transports promise; left out");
                     }
+                    seen.add(run.identity());
                 },
                 e -> (e.holdsNothing() ? notices : unreadable).add(String.valueOf(e.getMessage())),
                 done -> progress.tell(done, locations.size()));

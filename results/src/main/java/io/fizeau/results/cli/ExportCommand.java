@@ -3,6 +3,7 @@ package io.fizeau.results.cli;
 import io.fizeau.results.cli.RunsFolder.ManyRuns;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunOutputs;
 import io.fizeau.results.store.CsvExport;
 import io.fizeau.results.store.CsvExport.ExportReport;
 import io.fizeau.results.store.ParquetStore;
@@ -49,6 +50,7 @@ final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final List<Path> locations = runs.locations();
+        RunOutputs.check(out, locations);
         final Progress progress = ProblemLines.progress(spec.commandLine().getErr());
         final ExportReport report = switch (format) {
             case CSV -> CsvExport.write(locations, out, progress);

@@ -3,9 +3,12 @@ package io.fizeau.results.cli;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunOutputs;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,13 +48,14 @@ final class PackCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final Run read = runs.read(run);
-        if (!Files.isDirectory(read.files())) {
+        if (read.files().isSingleFile()) {
             throw new ResultsException(read.location() + ": is one file already, which can be sent as it is");
         }
         // The name of '.' is that of the folder.
         final Path folder = read.location().toAbsolutePath().normalize();
         final Path file = out.toString().isEmpty() ? folder.resolveSibling(folder.getFileName() + ".zip") : out;
-        if (Files.exists(file)) {
+        RunOutputs.check(file, List.of(read.location()));
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new ResultsException(file + ": is there already; remove it, or name another file with --out");
         }
         try {

@@ -11,6 +11,7 @@ import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunOutputs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -77,8 +79,18 @@ final class ReportCommand implements Callable<Integer> {
             throw new ResultsException(
                     "a page is about one run, or about a base and a candidate; " + chosen.size() + " were given");
         }
-        final boolean isComparison = chosen.size() == 2;
         final Run run = runs.read(chosen.isEmpty() ? RunChoice.LATEST : chosen.get(chosen.size() - 1));
+        if (!out.isEmpty()) {
+            RunOutputs.check(
+                    Path.of(out),
+                    Stream.concat(Stream.of(run.location()), chosen.stream().map(runs::resolve))
+                            .toList());
+        }
+        return ResultsException.isolate(run.location(), () -> report(run));
+    }
+
+    private int report(final Run run) {
+        final boolean isComparison = chosen.size() == 2;
         if (isPicture) {
             return writePicture(run);
         }
@@ -119,7 +131,11 @@ final class ReportCommand implements Callable<Integer> {
     private Path write(final Run run, final String name, final String content, final String label) {
         final Path file = out.isEmpty() ? beside(run.location(), name) : Path.of(out);
         try {
-            OutputFile.write(file, content);
+            if (out.isEmpty()) {
+                OutputFile.writeNoFollow(file, content);
+            } else {
+                OutputFile.write(file, content);
+            }
         } catch (final IOException e) {
             throw new ResultsException(
                     file + ": cannot be written (" + e.getClass().getSimpleName() + "); --out names another file");

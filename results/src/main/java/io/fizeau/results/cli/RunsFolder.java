@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Where a command looks for the runs that are named to it. Written by picocli. */
 class RunsFolder {
@@ -18,12 +20,17 @@ class RunsFolder {
             description = "where run folders are (default: ${DEFAULT-VALUE})")
     private Path folder = Path.of("results", "runs");
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
     Path resolve(final String given) {
         return RunChoice.resolve(folder, given);
     }
 
     Run read(final String given) {
-        return RunReader.read(resolve(given));
+        final Run run = RunReader.read(resolve(given));
+        ProblemLines.problems(spec.commandLine().getErr(), run.files().warnings());
+        return run;
     }
 
     List<Path> all() {

@@ -2,6 +2,7 @@ package io.fizeau.results.cli;
 
 import io.fizeau.results.cli.RunsFolder.ShownRuns;
 import io.fizeau.results.document.Answer;
+import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.table.RowDetails;
 import io.fizeau.results.table.RunTable;
@@ -50,6 +51,10 @@ final class ShowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final Run read = runs.read(run);
+        return ResultsException.isolate(read.location(), () -> show(read));
+    }
+
+    private int show(final Run read) {
         final Answer answer = !why.isEmpty()
                 ? RowDetails.of(read, why)
                 : read.manifest().sweep().isPresent() ? SweepTable.of(read) : RunTable.of(read);

@@ -1,5 +1,6 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunParts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** How far a run on a cluster is. */
 @Command(
         name = "status",
-        description = "Shows how far a run of 'fizeau submit' is, and merges what its parts have measured so far.",
+        description = "Shows how far a run of 'fizeau submit' is.",
         footer = {"", "Exit status: 0 if all parts are complete, 1 if not, 2 for input that cannot be used."},
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -36,8 +37,10 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         final Path folder = runs.resolve(run);
-        final RunParts parts = new RunParts(folder);
-        parts.merge();
+        final RunFiles files = RunFiles.open(folder);
+        final RunParts parts = new RunParts(files);
+        ProblemLines.problems(spec.commandLine().getErr(), files.warnings());
+        ProblemLines.problems(spec.commandLine().getErr(), parts.problems());
         final boolean isComplete = parts.complete() == parts.planned();
         final PrintWriter out = spec.commandLine().getOut();
         out.println("parts     " + parts.complete() + " of " + parts.planned() + " complete"
@@ -49,6 +52,9 @@ final class StatusCommand implements Callable<Integer> {
             ProblemLines.print(out, "more      ./fizeau show " + folder);
         }
         out.flush();
+        if (!parts.problems().isEmpty()) {
+            return ResultsCommand.BAD_INPUT;
+        }
         return isComplete ? 0 : 1;
     }
 

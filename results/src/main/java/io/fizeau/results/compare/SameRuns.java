@@ -1,11 +1,15 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunFile;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,9 +19,6 @@ import java.util.stream.Stream;
  * well, without what its manifest says against it. Stateless.
  */
 final class SameRuns {
-    /** What every manifest of a run folder has in it, and no file of the same name of another project. */
-    private static final String SCHEMA = "\"fizeau.manifest/";
-
     private SameRuns() {}
 
     /** Throws if two of the runs are one and the same, also where one is a copy of the other or a file of it. */
@@ -37,12 +38,11 @@ final class SameRuns {
 
     private static boolean isSame(final Run one, final Run other) {
         try {
-            if (Files.isSameFile(one.files(), other.files())
-                    || Files.isSameFile(folderOf(one.files()), folderOf(other.files()))) {
+            if (Files.isSameFile(folderOf(one), folderOf(other))) {
                 return true;
             }
             if (!one.hasManifest() && !other.hasManifest()) {
-                return isSameContent(contents(one.files()), contents(other.files()));
+                return isSameContent(hashes(one), hashes(other));
             }
         } catch (final IOException e) {
             throw ResultsException.unreadable(other.location(), e);
@@ -51,45 +51,43 @@ final class SameRuns {
     }
 
     /** The run folder that a file lies in, itself or in a folder of it; else what was given. */
-    private static Path folderOf(final Path location) throws IOException {
-        if (Files.isDirectory(location)) {
-            return location;
+    private static Path folderOf(final Run run) throws IOException {
+        final Path location = run.location();
+        if (!run.files().isSingleFile()) {
+            return PackedRun.file(location).orElse(location);
         }
         final Optional<Path> parent = Optional.ofNullable(location.toRealPath().getParent());
         for (final Path folder : Stream.concat(parent.stream(), parent.map(Path::getParent).stream())
                 .toList()) {
-            final Path manifest = folder.resolve("manifest.json");
-            if (Files.isRegularFile(manifest) && Files.readString(manifest).contains(SCHEMA)) {
+            if (hasManifest(folder)) {
                 return folder;
             }
         }
         return location;
     }
 
-    /** What is read of something without a manifest. */
-    private static List<Path> contents(final Path location) throws IOException {
-        return Files.isDirectory(location) ? RunReader.resultFiles(location) : List.of(location);
+    private static boolean hasManifest(final Path folder) {
+        try {
+            return Files.exists(folder.resolve("manifest.json"))
+                    && RunReader.manifestJson(RunFiles.open(folder)).isObject();
+        } catch (final ResultsException e) {
+            // Other projects have files of this name too.
+            return false;
+        }
+    }
+
+    private static List<String> hashes(final Run run) throws IOException {
+        final List<String> hashes = new ArrayList<>();
+        for (final RunFile file : run.files().jmhResults()) {
+            hashes.add(RunFile.sha256(List.of(file)));
+        }
+        return hashes;
     }
 
     /** All files the same, or one file that is among those of the other. */
-    private static boolean isSameContent(final List<Path> one, final List<Path> other) throws IOException {
-        if (one.size() != other.size()) {
-            return one.size() == 1 ? isAmong(one.get(0), other) : other.size() == 1 && isAmong(other.get(0), one);
-        }
-        for (int i = 0; i < one.size(); i++) {
-            if (Files.mismatch(one.get(i), other.get(i)) != -1) {
-                return false;
-            }
-        }
-        return !one.isEmpty();
-    }
-
-    private static boolean isAmong(final Path file, final List<Path> files) throws IOException {
-        for (final Path other : files) {
-            if (Files.mismatch(file, other) == -1) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean isSameContent(final List<String> one, final List<String> other) {
+        return one.equals(other)
+                || (one.size() == 1 && other.containsAll(one))
+                || (other.size() == 1 && one.containsAll(other));
     }
 }

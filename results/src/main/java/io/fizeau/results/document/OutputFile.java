@@ -50,7 +50,17 @@ public final class OutputFile {
             Files.write(file, content, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             return;
         }
-        final Path target = target(file);
+        writeNoFollow(target(file), text);
+    }
+
+    /**
+     * Atomically replaces a directory entry with a regular file in UTF-8. A symlink or pipe of that name is replaced, not
+     * opened. Use this for a path that the user did not name.
+     *
+     * @throws IOException if the file cannot be written; the entry is then unchanged.
+     */
+    public static void writeNoFollow(final Path target, final String text) throws IOException {
+        final byte[] content = text.getBytes(StandardCharsets.UTF_8);
         final Path aside = temporarySibling(target);
         try {
             Files.write(aside, content, StandardOpenOption.CREATE_NEW);

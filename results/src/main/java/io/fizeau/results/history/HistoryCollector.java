@@ -23,11 +23,13 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,14 +39,18 @@ import java.util.stream.IntStream;
 final class HistoryCollector {
     private final HistoryOptions options;
     private final Map<Path, String> names;
-    private final Map<RowKey, Series> series = new LinkedHashMap<>();
+    private final Map<SeriesKey, Series> series = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
     private final Set<Object> seen = new HashSet<>();
     private final Set<String> others = new TreeSet<>();
     private final Set<String> otherMeasures = new LinkedHashSet<>();
     private final Map<RowKey, List<String>> without = new LinkedHashMap<>();
+    private final Map<RowKey, Measure> firstMetrics = new HashMap<>();
     private int order;
+
+    /** Each metric and unit of a row has its own series, so that the first run cannot displace the others. */
+    private record SeriesKey(RowKey row, String metric, String unit) {}
 
     /**
      * @param names of the runs by their locations.
@@ -62,15 +68,25 @@ final class HistoryCollector {
         if (!options.isMeant(run)) {
             return;
         }
-        if (!seen.add(run.identity())) {
+        notices.addAll(run.files().warnings());
+        if (seen.contains(run.identity())) {
             notices.add(run.location() + ": is a run that is here already; it counts once");
             return;
         }
+        // Evaluated before any state changes, so that a run that fails contributes nothing.
+        final Map<RowKey, HistoryPoint> points = new HashMap<>();
+        run.rows().stream()
+                .filter(row -> options.isMeant(row.key()))
+                .forEach(row -> measure(row).ifPresent(measure -> points.put(row.key(), point(run, row, measure))));
+        seen.add(run.identity());
         run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
         final int place = order++;
         for (final Row row : run.rows()) {
             if (options.isMeant(row.key())) {
-                measure(row).ifPresentOrElse(measure -> add(run, row, measure, place), () -> miss(run, row));
+                measure(row)
+                        .ifPresentOrElse(
+                                measure -> add(run, row, measure, place, Objects.requireNonNull(points.get(row.key()))),
+                                () -> miss(run, row));
             } else {
                 others.add(row.key().simpleName() + ' ' + row.key().transport());
             }
@@ -88,28 +104,28 @@ final class HistoryCollector {
         return options.metric().isEmpty() ? Measures.headline(row) : Measures.find(row, options.metric());
     }
 
-    private void add(final Run run, final Row row, final Measure measure, final int place) {
-        final Series joined = series.computeIfAbsent(row.key(), key -> new Series(key, measure));
-        if (!joined.measure.unit().equals(measure.unit())
-                || !joined.measure.name().equals(measure.name())) {
+    private void add(final Run run, final Row row, final Measure measure, final int place, final HistoryPoint point) {
+        final Measure first = firstMetrics.computeIfAbsent(row.key(), key -> measure);
+        if (!first.unit().equals(measure.unit()) || !first.name().equals(measure.name())) {
             problems.add(run.location() + ": " + row.key() + " has " + measure.name() + " in " + measure.unit()
-                    + " where another run has " + joined.measure.name() + " in "
-                    + joined.measure.unit() + "; it is left out");
-            return;
+                    + " where another run has " + first.name() + " in " + first.unit() + "; they are shown separately");
         }
+        series.computeIfAbsent(
+                        new SeriesKey(row.key(), measure.name(), measure.unit()), key -> new Series(row.key(), measure))
+                .add(place, Series.Machine.of(run.manifest()), point);
+    }
+
+    private HistoryPoint point(final Run run, final Row row, final Measure measure) {
         final Manifest manifest = run.manifest();
-        joined.add(
-                place,
-                Series.Machine.of(manifest),
-                new HistoryPoint(
-                        names.getOrDefault(run.location(), ""),
-                        manifest.startedAt(),
-                        manifest.label(),
-                        manifest.build().getOrDefault("gitCommit", "")
-                                + (manifest.build().getOrDefault("gitDirty", "").equals("true") ? "-dirty" : ""),
-                        ForkMetrics.over(row, measure.ofFork()),
-                        Validity.of(run, row),
-                        List.of()));
+        return new HistoryPoint(
+                names.getOrDefault(run.location(), ""),
+                manifest.startedAt(),
+                manifest.label(),
+                manifest.build().getOrDefault("gitCommit", "")
+                        + (manifest.build().getOrDefault("gitDirty", "").equals("true") ? "-dirty" : ""),
+                ForkMetrics.over(row, measure.ofFork()),
+                Validity.of(run, row),
+                List.of());
     }
 
     Histories histories() {
@@ -119,8 +135,8 @@ final class HistoryCollector {
         if (rows.isEmpty()) {
             sayWhyThereIsNone();
         }
-        series.forEach((key, joined) -> without.getOrDefault(key, List.of())
-                .forEach(run -> notices.add(run + ": no fork of " + key + " has " + joined.measure.name()
+        series.forEach((key, joined) -> without.getOrDefault(key.row(), List.of())
+                .forEach(run -> notices.add(run + ": no fork of " + key.row() + " has " + joined.measure.name()
                         + "; the run is missing in its history")));
         return new Histories(
                 rows,

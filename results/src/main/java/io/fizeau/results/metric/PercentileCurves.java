@@ -4,23 +4,17 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.HistogramLog;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.stats.ProductLimit;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -42,8 +36,6 @@ public final class PercentileCurves {
     /** 100 - 99.9 is a hair above 0.1. */
     private static final double ROUNDING = 1e-6;
 
-    private static final String FOLDER = "histograms";
-    private static final Pattern NAME = Pattern.compile("(\\d{3,9}-)(.+)\\.hlog");
     private static final List<String> ORDER = List.of("response", "service", "lateness", "send", "flight");
     private static final Comparator<String> BY_RANK =
             Comparator.comparingInt(PercentileCurves::rank).thenComparing(Comparator.naturalOrder());
@@ -63,12 +55,11 @@ public final class PercentileCurves {
     public static RowCurves read(final Run run, final Row row, final Predicate<String> latencies) {
         final List<ForkCurve> curves = new ArrayList<>();
         final List<String> problems = new ArrayList<>();
-        final Map<Path, Map<String, Map<String, Path>>> logs = new HashMap<>();
         for (final ForkResult fork : row.okForks()) {
-            final Map<String, Path> own = run.hasManifest()
-                    ? logs.computeIfAbsent(fork.latencies().folder(), folder -> logs(folder, problems))
-                            .getOrDefault(fork.latencies().number(), Map.of())
-                    : Map.of();
+            final Map<String, RunFile> own = new TreeMap<>(BY_RANK);
+            if (run.hasManifest()) {
+                own.putAll(fork.latencies().logs());
+            }
             if (own.isEmpty() && latencies.test(SAMPLED)) {
                 sampled(fork, curves);
             }
@@ -81,26 +72,6 @@ public final class PercentileCurves {
         return new RowCurves(curves, problems);
     }
 
-    /** The logs of a folder by the number of the fork and the latency, the main one first. */
-    private static Map<String, Map<String, Path>> logs(final Path folder, final List<String> problems) {
-        final Map<String, Map<String, Path>> logs = new HashMap<>();
-        if (!Files.isDirectory(folder)) {
-            return logs;
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            files.forEach(file -> {
-                final Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
-                if (name.matches()) {
-                    logs.computeIfAbsent(name.group(1), number -> new TreeMap<>(BY_RANK))
-                            .put(name.group(2), file);
-                }
-            });
-        } catch (final IOException e) {
-            problems.add(FOLDER + ": cannot be read (" + e.getClass().getSimpleName() + ")");
-        }
-        return logs;
-    }
-
     private static int rank(final String latency) {
         final int rank = ORDER.indexOf(latency);
         return rank < 0 ? ORDER.size() : rank;
@@ -109,7 +80,7 @@ public final class PercentileCurves {
     private static void logged(
             final ForkResult fork,
             final String latency,
-            final Path file,
+            final RunFile file,
             final List<ForkCurve> curves,
             final List<String> problems) {
         try {
@@ -124,7 +95,7 @@ public final class PercentileCurves {
                         (double) histogram.getMaxValue()));
             }
         } catch (final HistogramLog.BrokenLogException e) {
-            problems.add(FOLDER + '/' + file.getFileName() + ": " + e.getMessage());
+            problems.add(file.name() + ": " + e.getMessage());
         }
     }
 

@@ -5,6 +5,7 @@ import io.fizeau.results.history.Histories.HistoryOptions;
 import io.fizeau.results.history.History;
 import io.fizeau.results.history.History.ChangePoint;
 import io.fizeau.results.history.History.HistoryPoint;
+import io.fizeau.results.metric.Measures;
 import io.fizeau.results.report.Chart.Axis;
 import io.fizeau.results.report.Chart.Line;
 import io.fizeau.results.report.Chart.Mark;
@@ -54,6 +55,10 @@ final class HistorySection {
         for (final Row row : group.rows()) {
             histories.stream()
                     .filter(history -> history.row().equals(row.key()))
+                    .filter(history -> Measures.headline(row)
+                            .filter(own -> own.name().equals(history.measure().name())
+                                    && own.unit().equals(history.measure().unit()))
+                            .isPresent())
                     .forEach(history -> followed.add(new Followed(group.name(row), group.colour(row), history)));
         }
         return followed;

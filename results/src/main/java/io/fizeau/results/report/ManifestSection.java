@@ -1,11 +1,9 @@
 package io.fizeau.results.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.fizeau.results.run.RunReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,19 +17,18 @@ final class ManifestSection {
     private ManifestSection() {}
 
     static void write(final PageBuilder page, final Run run) {
-        final Path file = run.files().resolve("manifest.json");
-        if (!run.hasManifest() || !Files.isRegularFile(file)) {
+        if (!run.hasManifest()) {
             page.paragraph("There is no manifest: nothing is known of the machine, the build and the order.");
             return;
         }
         final List<List<String>> rows = new ArrayList<>();
         try {
-            final JsonNode root = new JsonMapper().readTree(Files.readAllBytes(file));
+            final JsonNode root = RunReader.manifestJson(run.files());
             root.properties().stream()
                     .filter(e -> !ELSEWHERE.contains(e.getKey()))
                     .forEach(e -> flatten(rows, e.getKey(), e.getValue()));
-        } catch (final IOException e) {
-            page.warning("manifest.json: cannot be read again (" + e.getClass().getSimpleName() + ")");
+        } catch (final ResultsException e) {
+            page.warning("manifest.json: cannot be read again");
             return;
         }
         page.details(

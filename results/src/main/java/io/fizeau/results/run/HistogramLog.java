@@ -2,25 +2,30 @@ package io.fizeau.results.run;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Base64;
 import java.util.zip.DataFormatException;
-import org.HdrHistogram.EncodableHistogram;
+import java.util.zip.InflaterInputStream;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramLogScanner;
 
 /**
  * A histogram log of one fork, read as a whole: the sum of its intervals, which are the measured iterations. A log that is cut short
  * gives nothing, because the sum of what is left would be another distribution.
  */
-public final class HistogramLog implements HistogramLogScanner.EventHandler {
+public final class HistogramLog {
     /** As many digits as the recorder keeps; the sum takes any value that its parts hold. */
     static final int DIGITS = 3;
 
-    private final Histogram sum = new Histogram(DIGITS);
-    private String wrong = "";
-    private int intervals;
+    // HdrHistogram's V2 encoding: a cookie and a length, then the deflated header and counts.
+    private static final int ENVELOPE_BYTES = 8;
+    private static final int HEADER_BYTES = 16;
+    private static final int V2_COOKIE = 0x1c849313;
+    /** Covers the whole range of {@code long} at {@link #DIGITS}, with nine bytes per count. */
+    private static final int MAX_PAYLOAD_BYTES = 1 << 19;
+    /** Far above any real count, and low enough that sums do not overflow in practice. */
+    private static final long MAX_COUNT = 1L << 48;
 
     private HistogramLog() {}
 
@@ -41,13 +46,22 @@ public final class HistogramLog implements HistogramLogScanner.EventHandler {
      * @param iterations how many intervals it must have, 0 if that is unknown.
      * @throws BrokenLogException if it cannot be used.
      */
-    static Histogram read(final Path file, final String benchmark, final int iterations) throws BrokenLogException {
+    static Histogram read(final RunFile file, final String benchmark, final int iterations) throws BrokenLogException {
         final byte[] bytes;
         try {
-            bytes = Files.readAllBytes(file);
+            bytes = file.readAllBytes();
         } catch (final IOException e) {
             throw new BrokenLogException("cannot be read (" + e.getClass().getSimpleName() + ")");
         }
+        try {
+            return parse(bytes, benchmark, iterations);
+        } finally {
+            file.budget().release(bytes.length);
+        }
+    }
+
+    private static Histogram parse(final byte[] bytes, final String benchmark, final int iterations)
+            throws BrokenLogException {
         if (bytes.length == 0) {
             throw new BrokenLogException("is empty");
         }
@@ -61,61 +75,58 @@ public final class HistogramLog implements HistogramLogScanner.EventHandler {
         if (head.contains("benchmark=") && !head.contains("benchmark=" + benchmark)) {
             throw new BrokenLogException("is of another benchmark than its fork: " + head);
         }
-        final HistogramLog log = new HistogramLog();
-        try (HistogramLogScanner scanner = new HistogramLogScanner(new ByteArrayInputStream(bytes))) {
-            scanner.process(log);
+        final Histogram sum = new Histogram(DIGITS);
+        int intervals = 0;
+        int start = 0;
+        for (int end = 0; end < bytes.length; end++) {
+            if (bytes[end] == '\n') {
+                // Skips comments, the legend and empty lines.
+                if ("#\"\r\n".indexOf(bytes[start]) < 0) {
+                    intervals++;
+                    if (end - start > 2 * MAX_PAYLOAD_BYTES
+                            || !addInterval(sum, new String(bytes, start, end - start, StandardCharsets.ISO_8859_1))) {
+                        throw new BrokenLogException("interval " + intervals + " cannot be read");
+                    }
+                }
+                start = end + 1;
+            }
         }
-        if (!log.wrong.isEmpty()) {
-            throw new BrokenLogException(log.wrong);
-        }
-        if (log.intervals == 0) {
+        if (intervals == 0) {
             throw new BrokenLogException("holds no interval");
         }
-        if (log.intervals < iterations) {
+        if (intervals < iterations) {
             throw new BrokenLogException(
-                    "is cut short: " + log.intervals + " intervals, and the fork has " + iterations + " iterations");
+                    "is cut short: " + intervals + " intervals, and the fork has " + iterations + " iterations");
         }
-        return log.sum;
+        return sum;
     }
 
-    @Override
-    public boolean onComment(final String comment) {
-        return false;
-    }
-
-    @Override
-    public boolean onBaseTime(final double secondsSinceEpoch) {
-        return false;
-    }
-
-    @Override
-    public boolean onStartTime(final double secondsSinceEpoch) {
-        return false;
-    }
-
-    @Override
-    public boolean onHistogram(
-            final String tag,
-            final double timestamp,
-            final double length,
-            final HistogramLogScanner.EncodableHistogramSupplier lazyReader) {
+    /** Adds the histogram in the last field of a line; returns false if it is invalid. */
+    private static boolean addInterval(final Histogram sum, final String line) {
         try {
-            final EncodableHistogram interval = lazyReader.read();
-            if (!(interval instanceof Histogram histogram)) {
-                wrong = "interval " + (intervals + 1) + " is no histogram of whole numbers";
-                return true;
+            final byte[] encoded = Base64.getDecoder()
+                    .decode(line.substring(line.lastIndexOf(',') + 1).strip());
+            if (!hasSafeHeader(encoded)) {
+                return false;
             }
-            sum.add(histogram);
-            intervals++;
+            sum.add(Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(encoded), 0));
+            return sum.getTotalCount() >= 0 && sum.getTotalCount() <= MAX_COUNT;
+        } catch (final IOException | DataFormatException | RuntimeException e) {
+            // HdrHistogram reports corrupt input with various unchecked exceptions.
             return false;
-        } catch (final DataFormatException e) {
-            return onException(e);
         }
     }
 
-    @Override
-    public boolean onException(final Throwable e) {
-        wrong = "interval " + (intervals + 1) + " cannot be read";
-        return true;
+    /** HdrHistogram allocates what a header declares, up to 2 GiB, and its log readers offer no way to check first. */
+    private static boolean hasSafeHeader(final byte[] encoded) throws IOException {
+        try (InputStream in =
+                new InflaterInputStream(new ByteArrayInputStream(encoded, ENVELOPE_BYTES, encoded.length))) {
+            final ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER_BYTES));
+            final int cookie = header.getInt();
+            final int payloadBytes = header.getInt();
+            final int indexOffset = header.getInt();
+            final int digits = header.getInt();
+            return cookie == V2_COOKIE && payloadBytes <= MAX_PAYLOAD_BYTES && indexOffset == 0 && digits <= DIGITS;
+        }
     }
 }

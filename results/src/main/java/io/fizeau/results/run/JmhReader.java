@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.results.run.JmhResult.Metric;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,13 +14,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a JSON file that JMH wrote ({@code -rf json}), of any project. The form is that of JMH 1.37; earlier ones that only lack
- * fields are read too. Stateless.
+ * fields are read too. Thread-safe.
  *
  * @implNote A run folder of 200 rows holds some 150 MB of such files, most of it histograms, so that they are read as a stream and
  *     never as a tree; the benchmark of {@code docs/comparing.md} is the reason.
  */
 public final class JmhReader {
-    private JmhReader() {}
+    // Estimates of the retained heap.
+    private static final long RESULT_BYTES = 512;
+    private static final long METRIC_BYTES = 192;
+    private static final long ARRAY_BYTES = 64;
+    private static final long ELEMENT_BYTES = 32;
+    private static final long SAMPLE_BYTES = Double.BYTES + Long.BYTES;
+    /** Samples are charged in batches, because parallel readers share the budget. */
+    private static final int SAMPLE_BATCH = 1024;
+
+    /** Far above any real count, and low enough that sums do not overflow in practice. */
+    private static final long MAX_SAMPLE_COUNT = 1L << 40;
+
+    private final RunFile file;
+    private final MemoryBudget budget;
+
+    private JmhReader(final RunFile file) {
+        this.file = file;
+        this.budget = file.budget();
+    }
 
     /**
      * {@return its results in the order of the file, at least one}
@@ -30,9 +47,9 @@ public final class JmhReader {
      *
      * @throws ResultsException if the file cannot be read, is no JSON, or no JMH result.
      */
-    public static List<JmhResult> read(final Path file) {
+    public static List<JmhResult> read(final RunFile file) {
         // What is wrong with the JSON is said before what is wrong with its content.
-        final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> results(file, json));
+        final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).results(json));
         if (results.isEmpty()) {
             throw new ResultsException(file, "is not a JMH result: a JSON array was expected");
         }
@@ -43,7 +60,7 @@ public final class JmhReader {
         return List.copyOf(results.get());
     }
 
-    private static Optional<List<JmhResult>> results(final Path file, final JsonParser json) throws IOException {
+    private Optional<List<JmhResult>> results(final JsonParser json) throws IOException {
         if (json.nextToken() != JsonToken.START_ARRAY) {
             json.skipChildren();
             return Optional.empty();
@@ -52,7 +69,7 @@ public final class JmhReader {
         // Several files of JMH written one after the other into one are several arrays.
         while (json.currentToken() == JsonToken.START_ARRAY) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                results.add(result(file, results.size(), json));
+                results.add(result(results.size(), json));
             }
             json.nextToken();
         }
@@ -65,7 +82,8 @@ public final class JmhReader {
         return Optional.of(results);
     }
 
-    private static JmhResult result(final Path file, final int index, final JsonParser json) throws IOException {
+    private JmhResult result(final int index, final JsonParser json) throws IOException {
+        budget.reserve(RESULT_BYTES);
         String benchmark = "";
         String mode = "";
         String jdkVersion = "";
@@ -84,8 +102,11 @@ public final class JmhReader {
                 case "vmName" -> vmName = text(json);
                 case "jvmArgs" -> jvmArgs = jvmOptions(json);
                 case "threads" -> threads = (int) whole(json, 1);
-                case "params" -> params = JsonFile.textMap(json.readValueAsTree());
-                case "primaryMetric" -> primary = json.isExpectedStartObjectToken() ? metric(json) : null;
+                case "params" -> params = JsonFile.textMap(JsonFile.tree(json, budget));
+                case "primaryMetric" -> {
+                    primary = json.isExpectedStartObjectToken() ? metric(json) : null;
+                    json.skipChildren();
+                }
                 case "secondaryMetrics" -> secondary(json, secondary);
                 default -> json.skipChildren();
             }
@@ -110,7 +131,7 @@ public final class JmhReader {
     }
 
     /** System properties may name temporary files, which are others in each fork. */
-    private static String jvmOptions(final JsonParser json) throws IOException {
+    private String jvmOptions(final JsonParser json) throws IOException {
         final StringJoiner options = new StringJoiner(" ");
         elements(json, () -> {
             final String option = text(json);
@@ -121,14 +142,15 @@ public final class JmhReader {
         return options.toString();
     }
 
-    private static void secondary(final JsonParser json, final Map<String, Metric> metrics) throws IOException {
+    private void secondary(final JsonParser json, final Map<String, Metric> metrics) throws IOException {
         for (String label = firstField(json); label != null; label = json.nextFieldName()) {
             json.nextToken();
+            budget.reserve(METRIC_BYTES + label.length());
             metrics.put(JmhResult.label(label), metric(json));
         }
     }
 
-    private static Metric metric(final JsonParser json) throws IOException {
+    private Metric metric(final JsonParser json) throws IOException {
         double score = Double.NaN;
         double scoreError = Double.NaN;
         double median = Double.NaN;
@@ -163,21 +185,23 @@ public final class JmhReader {
         return median;
     }
 
-    private static ForkData fork(final JsonParser json) throws IOException {
+    private ForkData fork(final JsonParser json) throws IOException {
         final List<Double> iterations = new ArrayList<>();
         elements(json, () -> iterations.add(number(json)));
         return ForkData.ofValues(iterations);
     }
 
-    private static ForkData forkOfSamples(final JsonParser json) throws IOException {
+    private ForkData forkOfSamples(final JsonParser json) throws IOException {
         final List<Samples> iterations = new ArrayList<>();
         elements(json, () -> iterations.add(samples(json)));
         return ForkData.ofSamples(iterations);
     }
 
     /** Each pair is a value and how often it was seen. Written out: a run folder has millions of them. */
-    private static Samples samples(final JsonParser json) throws IOException {
+    private Samples samples(final JsonParser json) throws IOException {
+        budget.reserve(ARRAY_BYTES);
         final Samples.Builder samples = new Samples.Builder();
+        long pairs = 0;
         if (!json.isExpectedStartArrayToken()) {
             json.skipChildren();
             return samples.build();
@@ -196,8 +220,15 @@ public final class JmhReader {
                     default -> json.skipChildren();
                 }
             }
+            if (count > MAX_SAMPLE_COUNT) {
+                throw new ResultsException(file, "is not a JMH result: a sample has the impossible count " + count);
+            }
+            if (++pairs % SAMPLE_BATCH == 0) {
+                budget.reserve(SAMPLE_BATCH * SAMPLE_BYTES);
+            }
             samples.add(value, count);
         }
+        budget.reserve((pairs % SAMPLE_BATCH) * SAMPLE_BYTES);
         return samples.build();
     }
 
@@ -217,9 +248,11 @@ public final class JmhReader {
     }
 
     /** What is no array has no elements. */
-    private static void elements(final JsonParser json, final Element element) throws IOException {
+    private void elements(final JsonParser json, final Element element) throws IOException {
+        budget.reserve(ARRAY_BYTES);
         if (json.isExpectedStartArrayToken()) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
+                budget.reserve(ELEMENT_BYTES);
                 element.read();
             }
         } else {
@@ -228,8 +261,9 @@ public final class JmhReader {
     }
 
     /** Numbers and booleans are text too; anything else is an empty string. */
-    private static String text(final JsonParser json) throws IOException {
+    private String text(final JsonParser json) throws IOException {
         json.skipChildren();
+        budget.reserve(json.getTextLength());
         return json.currentToken().isScalarValue() && json.currentToken() != JsonToken.VALUE_NULL ? json.getText() : "";
     }
 

@@ -2,19 +2,23 @@ package io.fizeau.results.run;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,11 +29,22 @@ import org.jspecify.annotations.Nullable;
 /** Reads a JSON file, and turns each way in which it can be broken into one line. */
 final class JsonFile {
     private static final JsonMapper MAPPER = JsonMapper.builder(com.fasterxml.jackson.core.JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder().maxNestingDepth(64).build())
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(64)
+                            .maxNameLength(1 << 10)
+                            .maxStringLength(1 << 20)
+                            .build())
                     .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                     .build())
             .build();
+
+    /** The prefix of a file that is examined to explain a syntax error. */
+    private static final int HEAD_BYTES = 8 << 10;
+
+    /** The estimated heap of an object or array in a tree. */
+    private static final long CONTAINER_BYTES = 192;
+    /** The estimated heap of a field or scalar in a tree, without its text. */
+    private static final long TOKEN_BYTES = 40;
 
     private JsonFile() {}
 
@@ -39,15 +54,30 @@ final class JsonFile {
         T read(JsonParser json) throws IOException;
     }
 
-    static JsonNode read(final Path file) {
-        return parse(file, JsonParser::readValueAsTree);
+    static JsonNode read(final RunFile file) {
+        return parse(file, json -> tree(json, file.budget()));
+    }
+
+    /** Reads a value as a tree, and charges each node to the budget before it is created. */
+    static JsonNode tree(final JsonParser json, final MemoryBudget budget) throws IOException {
+        final JsonNode tree = MAPPER.readTree(new JsonParserDelegate(json) {
+            @Override
+            public @Nullable JsonToken nextToken() throws IOException {
+                final JsonToken token = super.nextToken();
+                if (token != null && !token.isStructEnd()) {
+                    budget.reserve(token.isStructStart() ? CONTAINER_BYTES : TOKEN_BYTES + getTextLength());
+                }
+                return token;
+            }
+        });
+        return tree == null ? MissingNode.getInstance() : tree;
     }
 
     /**
      * The content of a file that names its schema: {@code name/major} or {@code name/major.minor}. A minor version adds fields, which
      * whoever does not know them passes over; another major version would be misread, and throws.
      */
-    static JsonNode read(final Path file, final String known) {
+    static JsonNode read(final RunFile file, final String known) {
         final JsonNode root = read(file);
         final String schema = text(root, "schema");
         if (!schema.matches(Pattern.quote(known) + "(\\.\\d+)?")) {
@@ -59,14 +89,15 @@ final class JsonFile {
         return root;
     }
 
-    static <T> T parse(final Path file, final Reading<T> reading) {
+    static <T> T parse(final RunFile file, final Reading<T> reading) {
         byte[] content = {};
-        try {
-            content = Files.readAllBytes(file);
-            if (isBlank(content)) {
+        try (InputStream in = file.open()) {
+            content = in.readNBytes(HEAD_BYTES);
+            if (content.length < HEAD_BYTES && isBlank(content)) {
                 throw new ResultsException(file, "is empty");
             }
-            try (JsonParser json = MAPPER.createParser(content)) {
+            try (JsonParser json =
+                    MAPPER.createParser(new SequenceInputStream(new ByteArrayInputStream(content), in))) {
                 final T read = reading.read(json);
                 if (json.nextToken() != null) {
                     throw new ResultsException(
@@ -90,7 +121,7 @@ final class JsonFile {
         } catch (final CharConversionException e) {
             throw new ResultsException(file, "is not JSON: it is not text in UTF-8", e);
         } catch (final IOException e) {
-            throw ResultsException.unreadable(file, e);
+            throw new ResultsException(file, "cannot be read (" + e.getClass().getSimpleName() + ")", e);
         }
     }
 
@@ -104,12 +135,10 @@ final class JsonFile {
     }
 
     private static boolean isText(final byte[] content) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content));
-            return true;
-        } catch (final CharacterCodingException e) {
-            return false;
-        }
+        return !StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(content), CharBuffer.allocate(content.length), content.length < HEAD_BYTES)
+                .isError();
     }
 
     private static int line(final JsonProcessingException e) {

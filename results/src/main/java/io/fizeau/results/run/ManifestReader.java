@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fizeau.results.suite.Suite;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,18 +25,27 @@ final class ManifestReader {
 
     private ManifestReader() {}
 
-    static Manifest read(final Path file) {
-        final JsonNode root = JsonFile.read(file, Manifest.SCHEMA);
-        return manifest(root, text(root, "label"), flag(root, "complete", false), text(root, "incompleteReason"));
+    static Manifest read(final JsonNode root, final RunFiles files) {
+        files.budget().reserve(RunReader.FORK_BYTES * root.path("forks").size());
+        return manifest(
+                root,
+                text(root, "label"),
+                flag(root, "complete", false),
+                text(root, "incompleteReason"),
+                suites(root.path("suites"), files));
     }
 
     /** What is known about a run whose manifest is not there. */
     static Manifest absent(final String label, final String reason) {
-        return manifest(MissingNode.getInstance(), label, reason.isEmpty(), reason);
+        return manifest(MissingNode.getInstance(), label, reason.isEmpty(), reason, List.of());
     }
 
     private static Manifest manifest(
-            final JsonNode root, final String label, final boolean complete, final String incompleteReason) {
+            final JsonNode root,
+            final String label,
+            final boolean complete,
+            final String incompleteReason,
+            final List<Suite> suites) {
         return new Manifest(
                 label,
                 complete,
@@ -72,7 +80,7 @@ final class ManifestReader {
                 pilot(root.path("pilot")),
                 sweep(root.path("sweep")),
                 interleaved(root.path("interleaved")),
-                suites(root.path("suites")));
+                suites);
     }
 
     private static TransportEntry transport(final JsonNode node) {
@@ -98,13 +106,18 @@ final class ManifestReader {
     }
 
     /** A suite that a newer version describes otherwise is left out: its rows then appear among the other rows. */
-    private static List<Suite> suites(final JsonNode array) {
+    private static List<Suite> suites(final JsonNode array, final RunFiles files) {
         final List<Suite> suites = new ArrayList<>();
         for (final JsonNode node : array) {
+            if (!node.isObject()) {
+                throw new ResultsException(
+                        files.file("manifest.json"), "is damaged: each entry of \"suites\" must be an object");
+            }
             try {
                 suites.add(SUITES.treeToValue(node, Suite.class));
-            } catch (final JsonProcessingException ignored) {
-                // The table then shows these rows without columns of their own.
+            } catch (final JsonProcessingException e) {
+                files.ignored()
+                        .add("suite '" + text(node, "label") + "'", "invalid definition, or from a newer version");
             }
         }
         return List.copyOf(suites);

@@ -1,10 +1,10 @@
 package io.fizeau.results.run;
 
 import io.fizeau.results.run.JmhResult.Metric;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -13,38 +13,46 @@ import org.HdrHistogram.Histogram;
  */
 public final class RecordedLatencies {
     /** Of a fork without logs. */
-    static final RecordedLatencies NONE = new RecordedLatencies(Path.of(""), "", 0);
+    static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), "", 0);
 
-    private final Path prefix;
+    private static final Pattern JMH_FILE = Pattern.compile("jmh/([^/]+)\\.json$");
+    private static final String SUFFIX = ".hlog";
+    /** The estimated heap of a handle, without its names. */
+    private static final long HANDLE_BYTES = 128;
+
+    private final Map<String, RunFile> logs;
     private final String benchmark;
     private final int iterations;
     private final Map<String, Samples> read = new ConcurrentHashMap<>();
 
-    private RecordedLatencies(final Path prefix, final String benchmark, final int iterations) {
-        this.prefix = prefix;
+    private RecordedLatencies(final Map<String, RunFile> logs, final String benchmark, final int iterations) {
+        this.logs = logs;
         this.benchmark = benchmark;
         this.iterations = iterations;
     }
 
     /** The logs of a fork are beside its file, and begin with the same number. */
-    static RecordedLatencies of(final Path file, final ForkEntry fork, final Metric primary) {
-        final String number = String.valueOf(file.getFileName()).replace(".json", "-");
+    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final Metric primary) {
+        final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
+        final Map<String, RunFile> logs = new HashMap<>();
+        for (final RunFile log : files.list(prefix)) {
+            final String rest = log.name().substring(prefix.length());
+            if (rest.endsWith(SUFFIX)) {
+                files.budget().reserve(HANDLE_BYTES + log.toString().length());
+                logs.put(rest.substring(0, rest.length() - SUFFIX.length()), log);
+            }
+        }
         return new RecordedLatencies(
-                file.resolveSibling("../histograms").normalize().resolve(number),
+                Map.copyOf(logs),
                 fork.key().benchmark(),
                 primary.forks().isEmpty()
                         ? 0
                         : primary.forks().get(0).iterations().size());
     }
 
-    /** {@return the folder of the logs} Those of this fork begin with {@link #number()}. */
-    public Path folder() {
-        return prefix.resolveSibling("");
-    }
-
-    /** {@return with what the names of the logs begin} */
-    public String number() {
-        return String.valueOf(prefix.getFileName());
+    /** Returns the histogram logs by latency name, such as {@code service}. The map is immutable and unordered. */
+    public Map<String, RunFile> logs() {
+        return logs;
     }
 
     /**
@@ -62,16 +70,17 @@ public final class RecordedLatencies {
      * @throws HistogramLog.BrokenLogException if there is no log, or one that cannot be used.
      */
     public Histogram histogram(final String latency) throws HistogramLog.BrokenLogException {
+        final RunFile log = logs.get(latency);
+        if (log == null) {
+            throw new HistogramLog.BrokenLogException("does not exist");
+        }
         // An iteration in which a loss hit no message has no interval.
-        return HistogramLog.read(log(latency), benchmark, latency.startsWith("hit.") ? 0 : iterations);
-    }
-
-    private Path log(final String latency) {
-        return prefix.resolveSibling(prefix.getFileName() + latency + ".hlog");
+        return HistogramLog.read(log, benchmark, latency.startsWith("hit.") ? 0 : iterations);
     }
 
     private Samples read(final String latency) {
-        if (!Files.exists(log(latency))) {
+        final RunFile log = logs.get(latency);
+        if (log == null) {
             return Samples.NONE;
         }
         try {
@@ -80,7 +89,9 @@ public final class RecordedLatencies {
                     .recordedValues()
                     .forEach(value ->
                             samples.add((double) value.getValueIteratedTo(), value.getCountAddedInThisIterationStep()));
-            return samples.build();
+            final Samples built = samples.build();
+            log.budget().reserve(built.heapBytes());
+            return built;
         } catch (final HistogramLog.BrokenLogException ignored) {
             // The curves name it; here the fork's largest value stands in.
             return Samples.NONE;

@@ -1,7 +1,10 @@
 package io.fizeau.results.run;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,14 @@ public final class ResultsException extends RuntimeException {
         this(file + ": " + wrong, cause, false);
     }
 
+    ResultsException(final RunFile file, final String wrong) {
+        this(file + ": " + wrong, null, false);
+    }
+
+    ResultsException(final RunFile file, final String wrong, final Throwable cause) {
+        this(file + ": " + wrong, cause, false);
+    }
+
     private ResultsException(final String message, final @Nullable Throwable cause, final boolean holdsNothing) {
         super(message, cause);
         this.holdsNothing = holdsNothing;
@@ -63,24 +74,34 @@ public final class ResultsException extends RuntimeException {
     /** {@return the message; a file in the folder is named as seen from there} */
     String within(final Path folder) {
         final String message = String.valueOf(getMessage());
-        final String start = start(folder) + '/';
+        final String start = folder + "/";
         return message.startsWith(start) ? message.substring(start.length()) : message;
     }
 
-    /** {@return the same, with the path at its start below another folder} */
-    ResultsException moved(final Path from, final Path to) {
-        final String message = String.valueOf(getMessage());
-        if (from.equals(to) || !message.startsWith(start(from))) {
-            return this;
+    /**
+     * Processes one run so that a failure affects no other run. This is the fallback for input that passes validation and
+     * still breaks a computation.
+     *
+     * @throws ResultsException if the action fails; it names the run.
+     * @throws UncheckedIOException unchanged, because a failed output is not the run's fault.
+     */
+    public static <T> T isolate(final Path location, final Supplier<T> action) {
+        try {
+            return action.get();
+        } catch (final ResultsException | UncheckedIOException e) {
+            throw e;
+        } catch (final RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            throw new ResultsException(
+                    location,
+                    "cannot be processed (" + e
+                            + Stream.of(e.getStackTrace())
+                                    .filter(frame -> frame.getClassName().startsWith("io.fizeau."))
+                                    .findFirst()
+                                    .map(frame -> " at " + frame)
+                                    .orElse("")
+                            + "): if the run is unmodified, report this as a bug",
+                    e);
         }
-        final String rest = message.substring(start(from).length());
-        return new ResultsException(to + (rest.startsWith("/: ") ? rest.substring(1) : rest), this, holdsNothing);
-    }
-
-    /** The root of a packed run ends in a slash, other folders do not. */
-    private static String start(final Path folder) {
-        final String path = folder.toString();
-        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
     /** {@return whether nothing was measured there, so that whoever goes on without it loses nothing} */

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
  * A run that was read: a run folder, a packed one, or a JMH JSON file of any project.
  *
  * @param location what the user named, to show and to tell runs apart.
- * @param files where its files can be read: the location itself, or a folder within a packed run.
+ * @param files read-only access to its files, and the warnings about ignored entries.
  * @param manifest what is known about the run; nearly empty for a JMH JSON file.
  * @param hasManifest false for a JMH JSON file, and for a folder whose manifest is missing.
  * @param rows in the order in which they first ran.
  * @param problems what could not be read, one line each; the rows concerned carry the same as a failed fork.
  */
 public record Run(
-        Path location, Path files, Manifest manifest, boolean hasManifest, List<Row> rows, List<String> problems) {
+        Path location, RunFiles files, Manifest manifest, boolean hasManifest, List<Row> rows, List<String> problems) {
     /**
      * {@return the row, empty if there is none}
      *

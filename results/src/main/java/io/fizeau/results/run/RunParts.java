@@ -1,24 +1,20 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A run whose rounds are measured by several jobs, each of which has a run folder in {@code parts/NUMBER}. The manifest and the noise of the parts become
  * those of the run, whose forks keep their files. Each part has whole rounds. So forks that are compared, those of a round, ran on the same
- * hosts. One thread at a time.
+ * hosts. The parts are merged in memory. One thread at a time.
  */
 public final class RunParts {
     private static final String JOB = "job.json";
@@ -31,59 +27,63 @@ public final class RunParts {
     private static final String ROUND = "round";
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final Path run;
+    private static final Pattern PART_MANIFEST = Pattern.compile("(parts/(\\d{1,9})/[^/]+/)manifest\\.json");
+
+    private final RunFiles files;
+    private final JsonNode job;
     private final int planned;
-    private final List<Path> begun;
-    private int complete;
+    private final List<Part> begun = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+
+    /** A part; its folder is relative to the run and ends with a slash. */
+    private record Part(int number, String folder, JsonNode manifest) {}
 
     /**
-     * Finds those that have begun.
+     * Reads the manifests of the parts that have begun. A damaged part is skipped and listed in {@link #problems}.
      *
-     * @param run a folder that {@code fizeau submit} has made.
-     * @throws ResultsException if it is no such folder.
+     * @throws ResultsException if {@code fizeau submit} did not create the run, or it exceeds its memory budget.
      */
-    public RunParts(final Path run) {
-        final Path job = run.resolve(JOB);
-        if (!Files.exists(job)) {
-            throw new ResultsException(run + ": is no run that ./fizeau submit has begun");
+    public RunParts(final RunFiles files) {
+        if (!isSubmitted(files)) {
+            throw new ResultsException(files.location(), "is no run that ./fizeau submit has begun");
         }
-        this.run = run;
-        this.planned = JsonFile.read(job).path(PARTS).asInt();
-        try (Stream<Path> files = Files.walk(run.resolve(PARTS), 2)) {
-            this.begun = files.filter(folder -> Files.exists(folder.resolve(MANIFEST)))
-                    .sorted(Comparator.comparingInt(RunParts::number))
-                    .toList();
-        } catch (final IOException e) {
-            throw new ResultsException(run.resolve(PARTS), "cannot be read", e);
+        this.files = files;
+        this.job = JsonFile.read(files.file(JOB));
+        this.planned = job.path(PARTS).asInt();
+        if (planned < 1) {
+            throw new ResultsException(files.file(JOB), "is damaged: \"parts\" must be a positive number");
         }
-    }
-
-    /**
-     * Merges the parts of a run if one of them has changed since the last time. Does nothing with any other path.
-     *
-     * @throws ResultsException if no part has begun.
-     */
-    static void mergeNew(final Path run) {
-        if (Files.exists(run.resolve(JOB))) {
-            final RunParts parts = new RunParts(run);
-            if (parts.begun.isEmpty()) {
-                throw new ResultsException(run, "has no results yet: see ./fizeau status");
-            }
-            final long mergedMs = lastModifiedMs(run);
-            if (parts.begun.stream().anyMatch(part -> lastModifiedMs(part) >= mergedMs)) {
-                parts.merge();
+        for (final RunFile file : files.list(PARTS + '/')) {
+            final Matcher name = PART_MANIFEST.matcher(file.name());
+            if (name.matches()) {
+                readPart(file, Integer.parseInt(name.group(2)), name.group(1));
+            } else if (file.fileName().equals(MANIFEST)) {
+                files.ignored().add(file.name(), "not in parts/NUMBER/RUN");
             }
         }
+        files.budget().check();
+        begun.sort(Comparator.comparingInt(Part::number));
     }
 
-    /** {@return when the manifest was written; 0 if there is none} A part writes it last. */
-    private static long lastModifiedMs(final Path folder) {
-        return folder.resolve(MANIFEST).toFile().lastModified();
+    static boolean isSubmitted(final RunFiles files) {
+        return !files.isSingleFile() && files.contains(JOB);
     }
 
-    private static int number(final Path part) {
-        return Integer.parseInt(
-                String.valueOf(Objects.requireNonNull(part.getParent()).getFileName()));
+    private void readPart(final RunFile file, final int number, final String folder) {
+        try {
+            final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA);
+            if (!manifest.path(FORKS).valueStream().allMatch(JsonNode::isObject)) {
+                throw new ResultsException(file, "is damaged: each entry of \"forks\" must be an object");
+            }
+            begun.add(new Part(number, folder, manifest));
+        } catch (final ResultsException e) {
+            problems.add(e.within(files.location()));
+        }
+    }
+
+    /** Returns one line for each file that could not be read. */
+    public List<String> problems() {
+        return List.copyOf(problems);
     }
 
     /** {@return how many there will be} */
@@ -96,27 +96,22 @@ public final class RunParts {
         return begun.size();
     }
 
-    /** {@return how many of those that were merged were complete} */
+    /** Returns the number of complete parts. */
     public int complete() {
-        return complete;
+        return (int) begun.stream()
+                .filter(part -> part.manifest().path("complete").asBoolean())
+                .count();
     }
 
-    /** Writes the manifest and the noise of the run anew, with what the parts have by now. */
-    public void merge() {
-        final List<JsonNode> manifests = begun.parallelStream()
-                .map(part -> JsonFile.read(part.resolve(MANIFEST)))
-                .toList();
-        final List<JsonNode> noises = begun.parallelStream()
-                .map(part -> part.resolve(NOISE))
-                .map(file -> Files.exists(file) ? JsonFile.read(file) : MissingNode.getInstance())
-                .toList();
-        if (manifests.isEmpty()) {
-            return;
+    /** Returns the merged manifest; throws a {@link ResultsException} if no part can be read. */
+    JsonNode manifest() {
+        if (begun.isEmpty()) {
+            throw new ResultsException(
+                    files.location(), problems.isEmpty() ? "has no results yet: see ./fizeau status" : problems.get(0));
         }
-        complete = (int) manifests.stream()
-                .filter(manifest -> manifest.path("complete").asBoolean())
-                .count();
-        final ObjectNode merged = manifests.get(0).deepCopy();
+        final List<JsonNode> manifests = begun.stream().map(Part::manifest).toList();
+        final int complete = complete();
+        final ObjectNode merged = shallowCopy(manifests.get(0));
         merged.put("complete", complete == planned);
         merged.put("incompleteReason", complete == planned ? "" : complete + " of " + planned + " parts are complete");
         merged.put(
@@ -125,7 +120,8 @@ public final class RunParts {
         merged.put(
                 "startedAt",
                 text(manifests, "startedAt").min(Comparator.naturalOrder()).orElse(""));
-        final ObjectNode rounds = merged.withObject(ROUNDS);
+        final ObjectNode rounds = shallowCopy(merged.path(ROUNDS));
+        merged.set(ROUNDS, rounds);
         for (final String name : List.of("planned", "finished")) {
             rounds.put(
                     name,
@@ -135,19 +131,40 @@ public final class RunParts {
                             .sum());
         }
         final ArrayNode forks = merged.putArray(FORKS);
-        final ObjectNode noise = JSON.createObjectNode().put("schema", "fizeau.noise/1");
-        final ArrayNode noiseForks = noise.putArray(FORKS);
         int firstRound = 0;
-        for (int i = 0; i < manifests.size(); i++) {
-            final int firstIndex = forks.size();
-            firstRound = add(forks, manifests.get(i), begun.get(i), firstRound);
-            noises.get(i)
-                    .path(FORKS)
-                    .forEach(fork -> noiseForks.add(((ObjectNode) fork)
-                            .put(INDEX, firstIndex + fork.path(INDEX).asInt())));
+        for (final Part part : begun) {
+            firstRound = add(forks, part, firstRound);
         }
-        write(NOISE, noise);
-        write(MANIFEST, merged);
+        return merged;
+    }
+
+    /** Returns the merged {@code noise.json}, with the fork indexes of {@link #manifest}. */
+    JsonNode noise() {
+        final ObjectNode noise = JSON.createObjectNode();
+        final ArrayNode forks = noise.putArray(FORKS);
+        int firstIndex = 0;
+        for (final Part part : begun) {
+            if (files.contains(part.folder() + NOISE)) {
+                try {
+                    for (final JsonNode fork :
+                            JsonFile.read(files.file(part.folder() + NOISE)).path(FORKS)) {
+                        forks.add(shallowCopy(fork)
+                                .put(INDEX, firstIndex + fork.path(INDEX).asInt()));
+                    }
+                } catch (final ResultsException e) {
+                    problems.add(e.within(files.location()));
+                }
+            }
+            firstIndex += part.manifest().path(FORKS).size();
+        }
+        return noise;
+    }
+
+    /** Returns an empty object for a node that is not an object. */
+    private static ObjectNode shallowCopy(final JsonNode node) {
+        final ObjectNode copy = JSON.createObjectNode();
+        node.properties().forEach(field -> copy.set(field.getKey(), field.getValue()));
+        return copy;
     }
 
     private static Stream<String> text(final List<JsonNode> manifests, final String name) {
@@ -155,39 +172,29 @@ public final class RunParts {
     }
 
     /** Adds the forks of a part, and gives the first round of the next one. */
-    private int add(final ArrayNode forks, final JsonNode manifest, final Path part, final int firstRound) {
+    private static int add(final ArrayNode forks, final Part part, final int firstRound) {
+        final JsonNode manifest = part.manifest();
         int nextRound = firstRound;
         for (final JsonNode each : manifest.path(FORKS)) {
-            final ObjectNode fork = (ObjectNode) each;
+            final ObjectNode fork = shallowCopy(each);
             final int round = firstRound + fork.path(ROUND).asInt();
             final String file = fork.path("file").asText();
             fork.put(INDEX, forks.size());
             fork.put(ROUND, round);
-            fork.put("file", file.isEmpty() ? "" : run.relativize(part) + "/" + file);
-            fork.withObject("notes")
-                    .put("part", number(part))
-                    .put("host", manifest.path("host").path("hostName").asText());
+            fork.put("file", file.isEmpty() ? "" : part.folder() + file);
+            fork.set(
+                    "notes",
+                    shallowCopy(fork.path("notes"))
+                            .put("part", part.number())
+                            .put("host", manifest.path("host").path("hostName").asText()));
             forks.add(fork);
             nextRound = Math.max(nextRound, round + 1);
         }
         return nextRound;
     }
 
-    /** In one step, because somebody may read it. */
-    private void write(final String name, final JsonNode content) {
-        final Path unfinished = run.resolve(name + ".tmp");
-        try {
-            Files.write(unfinished, JSON.writeValueAsBytes(content));
-            Files.move(unfinished, run.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        } catch (final JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        } catch (final IOException e) {
-            throw new ResultsException(run.resolve(name), "cannot be written", e);
-        }
-    }
-
     /** {@return the numbers of Slurm's jobs} */
     public List<String> jobs() {
-        return JsonFile.texts(JsonFile.read(run.resolve(JOB)).path("jobs"));
+        return JsonFile.texts(job.path("jobs"));
     }
 }

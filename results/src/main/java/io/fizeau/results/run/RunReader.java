@@ -2,9 +2,6 @@ package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.run.ForkResult.ForkNoise;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,22 +15,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 
 /**
  * Reads a run folder, a packed one, or a single JMH JSON file. What is partly there is read as far as it goes: a fork whose file is missing
  * or broken becomes a failed fork with that reason, and a folder without a manifest is an incomplete run. Stateless.
  */
 public final class RunReader {
+    /** The estimated heap of a fork and its row, without their data. */
+    static final long FORK_BYTES = 1024;
+
     private static final String MANIFEST = "manifest.json";
+    private static final String NOISE = "noise.json";
 
     private RunReader() {}
 
     /**
-     * {@return what is there; at least one row} If the run has parts, what is new in them is merged first.
+     * {@return what is there; at least one row} The parts of a run are merged in memory; nothing is written.
      *
      * @param location a run folder, a {@link PackedRun}, or a JMH JSON file.
      *
@@ -41,16 +40,22 @@ public final class RunReader {
      *     fork. One line that names the file and what is wrong.
      */
     public static Run read(final Path location) {
-        RunParts.mergeNew(location);
-        final Path files = PackedRun.open(location);
-        if (!Files.exists(files)) {
-            throw new ResultsException(location, "there is no such run folder or file");
-        }
-        try {
-            return Files.isDirectory(files) ? readFolder(location, files) : plain(location, files, files);
-        } catch (final ResultsException e) {
-            throw e.moved(files, location);
-        }
+        final RunFiles files = RunFiles.open(location);
+        final Run run = ResultsException.isolate(location, () -> parse(files));
+        // Unlike a damaged file, an exceeded budget fails the whole run: it hits arbitrary forks.
+        files.budget().check();
+        return run;
+    }
+
+    /**
+     * Reads the manifest as JSON, including fields that {@link Manifest} lacks. The caller owns the tree.
+     *
+     * @throws ResultsException if there is no readable manifest.
+     */
+    public static JsonNode manifestJson(final RunFiles files) {
+        return RunParts.isSubmitted(files)
+                ? new RunParts(files).manifest()
+                : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA);
     }
 
     /**
@@ -79,7 +84,10 @@ public final class RunReader {
                     waiting.add(location);
                     continue;
                 }
-                runs.accept(run);
+                ResultsException.isolate(location, () -> {
+                    runs.accept(run);
+                    return run;
+                });
             } catch (final ResultsException e) {
                 unreadable.accept(e);
             }
@@ -87,27 +95,36 @@ public final class RunReader {
         }
     }
 
-    private static Run readFolder(final Path location, final Path folder) {
-        final Path manifestFile = folder.resolve(MANIFEST);
-        if (!Files.exists(manifestFile)) {
-            return withoutManifest(location, folder);
+    private static Run parse(final RunFiles files) {
+        if (RunParts.isSubmitted(files)) {
+            final RunParts parts = new RunParts(files);
+            final Manifest manifest = ManifestReader.read(parts.manifest(), files);
+            final Map<Integer, ForkNoise> noises = noise(parts.noise());
+            return withManifest(files, manifest, noises, new ArrayList<>(parts.problems()));
+        }
+        if (files.isSingleFile() || !files.contains(MANIFEST)) {
+            return plain(files);
         }
         final List<String> problems = new ArrayList<>();
-        final CompletableFuture<Map<Integer, ForkNoise>> noise =
-                CompletableFuture.supplyAsync(() -> noise(folder, problems));
-        final Manifest manifest = ManifestReader.read(manifestFile);
+        return withManifest(files, ManifestReader.read(manifestJson(files), files), noise(files, problems), problems);
+    }
+
+    private static Run withManifest(
+            final RunFiles files,
+            final Manifest manifest,
+            final Map<Integer, ForkNoise> noises,
+            final List<String> problems) {
         if (manifest.forks().isEmpty()) {
             throw ResultsException.nothingIn(
-                    manifestFile,
+                    files.location().resolve(MANIFEST),
                     "names no forks: nothing was measured"
                             + (manifest.incompleteReason().isEmpty() ? "" : " (" + manifest.incompleteReason() + ")"));
         }
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
-        final Map<Integer, ForkNoise> noises = noise.join();
         // In parallel: nearly all the time of reading goes into the files of the forks, of which there may be
         // thousands.
         final List<ForkResult> forks = manifest.forks().parallelStream()
-                .map(entry -> fork(folder, entry, noises.getOrDefault(entry.index(), ForkNoise.NONE)))
+                .map(entry -> fork(files, entry, noises.getOrDefault(entry.index(), ForkNoise.NONE)))
                 .toList();
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
@@ -116,119 +133,90 @@ public final class RunReader {
                 problems.add(fork.entry().reason());
             }
         }
-        final Run run = new Run(location, folder, manifest, true, rows(rows), problems);
+        final Run run = new Run(files.location(), files, manifest, true, rows(rows), problems);
         // A sweep has decided by what it measured: near the limit, latencies without stalls are too good.
         return manifest.sweep().isPresent() ? run.asMeasured() : run;
     }
 
     /** A run from before noise was written has no such file; what cannot be read is said and changes no number. */
-    private static Map<Integer, ForkNoise> noise(final Path folder, final List<String> problems) {
-        final Path file = folder.resolve("noise.json");
-        if (!Files.exists(file)) {
+    private static Map<Integer, ForkNoise> noise(final RunFiles files, final List<String> problems) {
+        if (!files.contains(NOISE)) {
             return Map.of();
         }
         try {
-            return noise(file);
+            return noise(JsonFile.read(files.file(NOISE), "fizeau.noise/1"));
         } catch (final ResultsException e) {
-            problems.add(e.within(folder));
+            problems.add(e.within(files.location()));
             return Map.of();
         }
     }
 
-    private static ForkResult fork(final Path folder, final ForkEntry entry, final ForkNoise noise) {
+    private static ForkResult fork(final RunFiles files, final ForkEntry entry, final ForkNoise noise) {
         if (!entry.ok()) {
             return new ForkResult(entry, Optional.empty(), noise, 0);
         }
         try {
             if (entry.file().isEmpty()) {
-                throw new ResultsException(folder.resolve(MANIFEST), "fork " + entry.index() + " names no file");
+                throw new ResultsException(files.file(MANIFEST), "fork " + entry.index() + " names no file");
             }
-            final Path file = file(folder, entry);
+            if (!RunFile.isConfined(entry.file())) {
+                throw new ResultsException(
+                        files.file(MANIFEST),
+                        "fork " + entry.index() + " names a file outside the run: " + entry.file());
+            }
+            final RunFile file = files.file(entry.file());
             final JmhResult result = JmhReader.read(file).stream()
                     .filter(r -> r.benchmark().equals(entry.key().benchmark()))
                     .findFirst()
                     .orElseThrow(() -> new ResultsException(
                             file, "holds no result of " + entry.key().simpleName() + ", which the manifest names"));
             return new ForkResult(
-                    entry, Optional.of(result), noise, 0, RecordedLatencies.of(file, entry, result.primary()));
+                    entry, Optional.of(result), noise, 0, RecordedLatencies.of(files, entry, result.primary()));
         } catch (final ResultsException e) {
-            final String problem = e.within(folder);
+            final String problem = e.within(files.location());
             final ForkEntry failed = new ForkEntry(
                     entry.index(), entry.round(), entry.file(), entry.key(), false, problem, entry.notes());
             return new ForkResult(failed, Optional.empty(), noise, 0);
         }
     }
 
-    private static Path file(final Path folder, final ForkEntry entry) {
-        try {
-            return folder.resolve(entry.file());
-        } catch (final InvalidPathException e) {
-            throw new ResultsException(
-                    folder.resolve(MANIFEST),
-                    "fork " + entry.index() + " names a file that cannot exist: " + e.getReason(),
-                    e);
-        }
-    }
-
-    private static Run withoutManifest(final Path location, final Path folder) {
-        try {
-            final List<Path> files = resultFiles(folder);
-            if (files.isEmpty()) {
-                throw ResultsException.nothingIn(
-                        folder, "is no run folder: it holds neither manifest.json nor jmh/*.json");
-            }
-            return plain(location, folder, files.toArray(Path[]::new));
-        } catch (final IOException e) {
-            throw new ResultsException(folder.resolve("jmh"), "cannot be read", e);
-        }
-    }
-
-    /**
-     * {@return the files of JMH in a run folder: those of the forks by name, or else the merged one; none if there are neither}
-     *
-     * @throws IOException if the folder cannot be read.
-     */
-    public static List<Path> resultFiles(final Path folder) throws IOException {
-        if (Files.isDirectory(folder.resolve("jmh"))) {
-            try (Stream<Path> inside = Files.list(folder.resolve("jmh"))) {
-                final List<Path> forks = inside.filter(file -> file.toString().endsWith(".json"))
-                        .sorted()
-                        .toList();
-                if (!forks.isEmpty()) {
-                    return forks;
-                }
-            }
-        }
-        return Stream.of(folder.resolve("jmh.json")).filter(Files::exists).toList();
-    }
-
     /** Reads JMH files that no manifest describes. Which forks belong together in a round is then unknown. */
-    private static Run plain(final Path location, final Path folder, final Path... files) {
+    private static Run plain(final RunFiles files) {
+        final Path location = files.location();
+        final List<RunFile> jmhFiles = files.jmhResults();
+        if (jmhFiles.isEmpty()) {
+            final String missing = "is no run folder: it holds neither manifest.json nor jmh/*.json";
+            final List<String> ignored = files.ignored().lines();
+            throw ignored.isEmpty()
+                    ? ResultsException.nothingIn(location, missing)
+                    : new ResultsException(location, missing + "; " + String.join("; ", ignored));
+        }
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         final List<String> problems = new ArrayList<>();
-        final Map<Path, List<JmhResult>> results = new LinkedHashMap<>();
-        for (final Path file : files) {
+        final Map<RunFile, List<JmhResult>> results = new LinkedHashMap<>();
+        for (final RunFile file : jmhFiles) {
             try {
                 results.put(file, JmhReader.read(file));
             } catch (final ResultsException e) {
-                if (files.length == 1) {
+                if (jmhFiles.size() == 1) {
                     throw e;
                 }
-                problems.add(e.within(folder));
+                problems.add(e.within(files.location()));
             }
         }
         final Map<RowKey, Set<String>> differing = differing(results.values());
         int index = 0;
-        for (final Map.Entry<Path, List<JmhResult>> file : results.entrySet()) {
+        for (final Map.Entry<RunFile, List<JmhResult>> file : results.entrySet()) {
             for (final JmhResult result : file.getValue()) {
                 final RowKey row = result.key(differing.getOrDefault(result.key(Set.of()), Set.of()));
                 if (result.primary().forks().isEmpty()) {
                     problems.add(row + ": has a score of " + result.primary().score() + ' '
                             + result.primary().unit() + " and no rawData, so nothing is known of its forks");
                 }
+                files.budget().reserve(FORK_BYTES * result.primary().forks().size());
                 for (int fork = 0; fork < result.primary().forks().size(); fork++) {
-                    final ForkEntry entry = new ForkEntry(
-                            index++, 0, String.valueOf(file.getKey().getFileName()), row, true, "", Map.of());
+                    final ForkEntry entry =
+                            new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
                             .add(new ForkResult(entry, Optional.of(result), ForkNoise.NONE, fork));
                 }
@@ -236,11 +224,11 @@ public final class RunReader {
         }
         if (rows.isEmpty()) {
             throw new ResultsException(
-                    folder, problems.isEmpty() ? "holds no forks: nothing was measured" : problems.get(0));
+                    location, problems.isEmpty() ? "holds no forks: nothing was measured" : problems.get(0));
         }
         final Manifest manifest = ManifestReader.absent(
-                String.valueOf(location.getFileName()), Files.isDirectory(folder) ? "manifest.json is missing" : "");
-        return new Run(location, folder, manifest, false, rows(rows), problems);
+                String.valueOf(location.getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");
+        return new Run(files.location(), files, manifest, false, rows(rows), problems);
     }
 
     /** In which conditions the entries of a row differ: what one mode or JDK measured is no fork of what another did. */
@@ -265,10 +253,10 @@ public final class RunReader {
                 .toList();
     }
 
-    /** The figures of {@code noise.json} by the index of the fork. Strict about the schema, lenient about what is absent. */
-    private static Map<Integer, ForkNoise> noise(final Path file) {
+    /** The figures of {@code noise.json} by the index of the fork. Lenient about what is absent. */
+    private static Map<Integer, ForkNoise> noise(final JsonNode root) {
         final Map<Integer, ForkNoise> forks = new HashMap<>();
-        for (final JsonNode fork : JsonFile.read(file, "fizeau.noise/1").path("forks")) {
+        for (final JsonNode fork : root.path("forks")) {
             forks.put(
                     JsonFile.integer(fork, "index", -1),
                     new ForkNoise(fork.path("iterations")

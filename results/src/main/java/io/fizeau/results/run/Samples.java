@@ -104,6 +104,10 @@ public final class Samples {
         }
     }
 
+    long heapBytes() {
+        return (long) values.length * (Double.BYTES + Long.BYTES);
+    }
+
     /** {@return how many samples there are} */
     public long count() {
         return cumulativeCounts.length == 0 ? 0 : cumulativeCounts[cumulativeCounts.length - 1];

@@ -12,10 +12,15 @@ import io.fizeau.results.store.RunRecords.RecordSink;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -50,8 +55,8 @@ public final class CsvExport {
         }
     }
 
-    private record Anew(RecordSink sink, Map<String, String> names) implements RunTarget {
-        Anew(final RecordSink sink) {
+    private record Anew(CsvFiles sink, Map<String, String> names) implements RunTarget {
+        Anew(final CsvFiles sink) {
             this(sink, new HashMap<>());
         }
 
@@ -62,12 +67,14 @@ public final class CsvExport {
 
         @Override
         public Optional<String> sameAs(final Source source, final String hash) {
-            return Optional.ofNullable(names.putIfAbsent(hash, source.name()));
+            return Optional.ofNullable(names.get(hash));
         }
 
         @Override
         public List<String> accept(final Source source, final String hash, final Run run) {
-            return RunRecords.write(run, source.name(), sink);
+            final List<String> problems = sink.addRun(run, source.name());
+            names.put(hash, source.name());
+            return problems;
         }
     }
 
@@ -91,6 +98,7 @@ public final class CsvExport {
 
         private final Path folder;
         private final Map<StoreTable, BufferedWriter> writers = new EnumMap<>(StoreTable.class);
+        private final List<FileChannel> channels = new ArrayList<>();
 
         /**
          * @param folder where they go; made if it is not there.
@@ -104,7 +112,16 @@ public final class CsvExport {
                 }
                 ScratchDirectory.recreate(staging());
                 for (final StoreTable table : StoreTable.values()) {
-                    final BufferedWriter writer = Files.newBufferedWriter(aside(table));
+                    final FileChannel channel = FileChannel.open(
+                            aside(table),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.WRITE,
+                            LinkOption.NOFOLLOW_LINKS);
+                    channels.add(channel);
+                    // Unlike Files.newBufferedWriter, this replaces an unpaired surrogate instead of failing.
+                    final BufferedWriter writer = new BufferedWriter(
+                            new OutputStreamWriter(Channels.newOutputStream(channel), StandardCharsets.UTF_8));
                     writers.put(table, writer);
                     writer.write(Csv.line(table.columns()));
                 }
@@ -126,6 +143,34 @@ public final class CsvExport {
                                         + ": exists and does not have the columns of this export; move it, or choose another --out");
                     }
                 }
+            }
+        }
+
+        /** Appends all records of a run, or none if it fails. Returns its problems. */
+        List<String> addRun(final Run run, final String name) {
+            try {
+                flush();
+                final Map<FileChannel, Long> sizes = new HashMap<>();
+                for (final FileChannel channel : channels) {
+                    sizes.put(channel, channel.size());
+                }
+                try {
+                    return ResultsException.isolate(run.location(), () -> RunRecords.write(run, name, this));
+                } catch (final ResultsException e) {
+                    flush();
+                    for (final Map.Entry<FileChannel, Long> size : sizes.entrySet()) {
+                        size.getKey().truncate(size.getValue());
+                    }
+                    throw e;
+                }
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        private void flush() throws IOException {
+            for (final BufferedWriter writer : writers.values()) {
+                writer.flush();
             }
         }
 

@@ -3,17 +3,17 @@ package io.fizeau.results.store;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunFile;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.store.CsvExport.ExportReport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class Ingestion {
         try {
             final Path real = PackedRun.file(location).orElse(location).toRealPath();
             final String name = String.valueOf(PackedRun.shortName(real).getFileName());
-            final Path before = taken.putIfAbsent(name, real);
+            final Path before = taken.get(name);
             if (before != null) {
                 if (before.equals(real)) {
                     notices.add(location + ": was named twice and is taken once");
@@ -66,6 +66,7 @@ final class Ingestion {
                 return;
             }
             source(new RunTarget.Source(name, real, stamp(real)));
+            taken.put(name, real);
         } catch (final ResultsException e) {
             (e.holdsNothing() ? notices : problems).add(String.valueOf(e.getMessage()));
         } catch (final IOException e) {
@@ -79,7 +80,8 @@ final class Ingestion {
             return;
         }
         final Run run = RunReader.read(source.location());
-        final String hash = hash(run.files());
+        final String hash = hash(run);
+        notices.addAll(run.files().warnings());
         final Optional<String> same = target.sameAs(source, hash);
         if (same.isPresent()) {
             notices.add(source.location() + ": left out, for it is the same run as " + same.get());
@@ -100,6 +102,9 @@ final class Ingestion {
         for (final String name : REWRITTEN) {
             add(stamp, location.resolve(name));
         }
+        if (Files.exists(location.resolve("job.json"))) {
+            stamp.append(hash(location, partManifests(RunFiles.open(location))));
+        }
         if (stamp.isEmpty()) {
             // A file, or a folder with nothing but the files of forks: each that is added changes the time of the
             // folder.
@@ -111,7 +116,8 @@ final class Ingestion {
 
     private static void add(final StringBuilder stamp, final Path file) {
         try {
-            final BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            final BasicFileAttributes attributes =
+                    Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             stamp.append(file.getFileName())
                     .append(' ')
                     .append(attributes.size())
@@ -126,29 +132,28 @@ final class Ingestion {
 
     /**
      * {@return the SHA-256 of the manifest and of the results of all forks: two folders that agree in it hold the same run}
-     *
-     * @param location a run folder or a JMH JSON file that could be read.
      */
-    private static String hash(final Path location) {
+    private static String hash(final Run run) {
+        final RunFiles files = run.files();
+        final List<RunFile> content = new ArrayList<>(partManifests(files));
+        if (run.hasManifest() && files.contains("manifest.json")) {
+            content.add(files.file("manifest.json"));
+        }
+        content.addAll(files.jmhResults());
+        return hash(run.location(), content);
+    }
+
+    private static String hash(final Path location, final List<RunFile> content) {
         try {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (final Path file : content(location)) {
-                digest.update(Files.readAllBytes(file));
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            return RunFile.sha256(content);
         } catch (final IOException e) {
             throw ResultsException.unreadable(location, e);
         }
     }
 
-    private static List<Path> content(final Path location) throws IOException {
-        if (!Files.isDirectory(location)) {
-            return List.of(location);
-        }
-        return Stream.concat(Stream.of(location.resolve("manifest.json")), RunReader.resultFiles(location).stream())
-                .filter(Files::isRegularFile)
+    private static List<RunFile> partManifests(final RunFiles files) {
+        return files.list("parts/").stream()
+                .filter(file -> file.name().endsWith("/manifest.json"))
                 .toList();
     }
 

@@ -151,7 +151,15 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
 
     @Override
     public List<String> accept(final Source source, final String hash, final Run run) {
-        final List<String> problems = RunRecords.write(run, source.name(), tables);
+        final List<String> problems;
+        try {
+            problems = ResultsException.isolate(run.location(), () -> RunRecords.write(run, source.name(), tables));
+        } catch (final ResultsException e) {
+            // Keeps the pending runs and discards the records of this one.
+            commit(Set.of());
+            tables.clear();
+            throw e;
+        }
         pending.computeIfAbsent(month(run, source.name()), month -> new TreeMap<>())
                 .put(
                         source.name(),

@@ -191,7 +191,8 @@ final class RunRecords {
 
     private static @Nullable Instant time(final String text) {
         try {
-            return text.isEmpty() ? null : Instant.parse(text);
+            // A signed year can be outside the range of an SQL timestamp.
+            return text.isEmpty() || !Character.isDigit(text.charAt(0)) ? null : Instant.parse(text);
         } catch (final DateTimeParseException ignored) {
             return null;
         }

@@ -1,6 +1,7 @@
 package io.fizeau.results.suite;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A column of a suite's table. Its values also appear in the suite's CSV and JSON.
@@ -10,8 +11,18 @@ import java.util.List;
  *     benchmark writes them ({@code opened:p50}).
  */
 public record Column(String heading, Format format, List<String> values) {
-    /** Copies the list. */
+    /** Copies the list. Throws {@link IllegalArgumentException} if the format needs more values. */
     public Column {
+        Objects.requireNonNull(heading, "heading");
+        final int minValues = switch (format) {
+            case RATIO, INTERVAL -> 0;
+            case TIMES, BYTES, MEMORY -> 2;
+            default -> 1;
+        };
+        if (values.size() < minValues) {
+            throw new IllegalArgumentException(
+                    "column '" + heading + "' has " + values.size() + " values, but " + format + " needs " + minValues);
+        }
         values = List.copyOf(values);
     }
 

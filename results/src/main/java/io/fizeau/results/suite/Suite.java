@@ -1,6 +1,7 @@
 package io.fizeau.results.suite;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +33,14 @@ public record Suite(
         BARE
     }
 
-    /** Copies the list. */
+    /** Copies the list and rejects null components. */
     public Suite {
+        Objects.requireNonNull(label, "label");
+        Objects.requireNonNull(benchmark, "benchmark");
+        Objects.requireNonNull(title, "title");
+        Objects.requireNonNull(plan, "plan");
+        Objects.requireNonNull(reference, "reference");
+        Objects.requireNonNull(legend, "legend");
         columns = List.copyOf(columns);
     }
 

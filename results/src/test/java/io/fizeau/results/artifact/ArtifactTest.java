@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.artifact.Artifact.ArtifactProfile;
 import io.fizeau.results.artifact.CommandRunner.Ended;
-import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -64,9 +64,9 @@ class ArtifactTest {
         assertThat(reference.resolveSibling("quick.zip")).isRegularFile();
         final Run run = RunReader.read(reference);
         assertThat(run.rows().get(0).forks()).hasSize(2);
-        assertThat(run.files().resolve("old.txt")).doesNotExist();
-        assertThat(run.files().resolve("jmh.log")).doesNotExist();
-        assertThat(run.files().resolve("histograms/000-service.hlog")).exists();
+        assertThat(run.files().contains("old.txt")).isFalse();
+        assertThat(run.files().contains("jmh.log")).isFalse();
+        assertThat(run.files().contains("histograms/000-service.hlog")).isTrue();
         assertThat(runner.called.get(0))
                 .isEqualTo("fizeau run --rounds 3 --redact --label quick --out results/target/artifact/quick -- -i 1");
     }
@@ -239,8 +239,11 @@ class ArtifactTest {
     }
 
     private String packed(final String run, final String file) throws IOException {
-        return Files.readString(PackedRun.open(tree.home().resolve("results/reference/" + run + ".zip"))
-                .resolve(file));
+        return new String(
+                RunFiles.open(tree.home().resolve("results/reference/" + run + ".zip"))
+                        .file(file)
+                        .readAllBytes(),
+                StandardCharsets.UTF_8);
     }
 
     private boolean make(final CommandRunner runner) throws IOException {

@@ -104,7 +104,7 @@ class ManyRunsCommandsTest {
         Files.writeString(broken, Files.readString(broken).replace("jmh/000.json", "jmh/\\u0000.json"));
         execute("history", "--runs", runs.toString());
         assertThat(out.toString()).contains(" r10 ").contains(" r11 ");
-        assertThat(err.toString()).contains("fork 0 names a file that cannot exist: Nul character not allowed");
+        assertThat(err.toString()).contains("jmh/\\x00.json: there is no such file");
     }
 
     @Test

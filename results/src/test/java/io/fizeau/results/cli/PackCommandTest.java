@@ -142,7 +142,7 @@ class PackCommandTest {
         assertRefused("changed.zip", bytes, "is no packed run, or a damaged one");
         assertRefused("half.zip", Arrays.copyOf(bytes, bytes.length / 2), "is no packed run, or a damaged one");
         assertRefused("text.zip", "text".getBytes(StandardCharsets.UTF_8), "is no packed run, or a damaged one");
-        assertRefused("outside.zip", zip("../manifest.json", 1), "is no packed run, or a damaged one");
+        assertRefused("outside.zip", zip("../readme.txt", 1), "ignored ../readme.txt (outside the run)");
         assertRefused("bomb.zip", zip("bomb/manifest.json", 100 << 20), "more than 300 times its size");
         assertRefused("other.zip", zip("other/readme.txt", 1), "other: is no run folder");
     }

@@ -161,7 +161,7 @@ class HistoriesTest {
     }
 
     @Test
-    void shouldLeaveOutARunInAnotherUnitAndNameIt() {
+    void shouldShowARunInAnotherUnitSeparately() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 3; day++) {
             final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve("u" + day));
@@ -176,10 +176,13 @@ class HistoriesTest {
             runs.add(RunReader.read(builder.write()));
         }
         final Histories histories = histories(runs, HistoryOptions.of("score"));
-        assertThat(only(histories).points()).extracting(HistoryPoint::run).containsExactly("u1", "u3");
+        assertThat(histories.rows())
+                .extracting(history ->
+                        history.points().stream().map(HistoryPoint::run).toList())
+                .containsExactly(List.of("u1", "u3"), List.of("u2"));
         assertThat(histories.problems())
-                .containsExactly(
-                        temp.resolve("u2") + ": B.c has score in MB where another run has score in kB; it is left out");
+                .containsExactly(temp.resolve("u2")
+                        + ": B.c has score in MB where another run has score in kB; they are shown separately");
     }
 
     @Test

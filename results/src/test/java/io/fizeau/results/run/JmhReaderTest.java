@@ -22,7 +22,8 @@ class JmhReaderTest {
     void shouldReadWhatJmhWrites() throws Exception {
         final Path file = Path.of(
                 Objects.requireNonNull(getClass().getResource("/jmh-1.37.json")).toURI());
-        final List<JmhResult> results = JmhReader.read(file);
+        final List<JmhResult> results =
+                JmhReader.read(RunFiles.open(file).jmhResults().get(0));
         assertThat(results).hasSize(2);
 
         final JmhResult throughput = results.get(0);
@@ -67,6 +68,8 @@ class JmhReaderTest {
     }
 
     private JmhResult read(final String json) throws IOException {
-        return JmhReader.read(Files.writeString(temp.resolve("x.json"), json)).get(0);
+        return JmhReader.read(RunFiles.open(Files.writeString(temp.resolve("x.json"), json))
+                        .file("x.json"))
+                .get(0);
     }
 }

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,11 +44,9 @@ class RunPartsTest {
         measure(2, true);
         measure(0, true);
         measure(1, true);
-        RunParts parts = new RunParts(run);
+        RunParts parts = new RunParts(RunFiles.open(run));
 
-        parts.merge();
-
-        Manifest merged = ManifestReader.read(run.resolve("manifest.json"));
+        Manifest merged = RunReader.read(run).manifest();
         assertThat(parts.complete()).isEqualTo(3);
         assertThat(merged.complete()).isTrue();
         assertThat(merged.startedAt()).isEqualTo("2026-01-01T00:00:00Z");
@@ -59,43 +55,47 @@ class RunPartsTest {
         assertThat(merged.forks()).extracting(ForkEntry::round).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks().get(3).file()).isEqualTo("parts/1/20260101T000000Z-run/jmh/001.json");
         assertThat(merged.forks().get(3).notes()).containsEntry("part", "1").containsEntry("host", "n1");
-        assertThat(run.resolve("noise.json")).content().contains("{\"index\":5}");
+        assertThat(parts.noise().toString()).contains("{\"index\":5}");
     }
 
     @Test
     void shouldSayHowManyPartsAreMissing() throws IOException {
         measure(0, true);
         measure(1, false);
-        RunParts parts = new RunParts(run);
-
-        parts.merge();
+        RunParts parts = new RunParts(RunFiles.open(run));
 
         assertThat(parts.begun()).isEqualTo(2);
-        assertThat(ManifestReader.read(run.resolve("manifest.json")).incompleteReason())
-                .isEqualTo("1 of 3 parts are complete");
+        assertThat(RunReader.read(run).manifest().incompleteReason()).isEqualTo("1 of 3 parts are complete");
         assertThat(parts.jobs()).containsExactly("7", "8");
     }
 
     @Test
-    void shouldMergeOnlyWhatIsNew() throws IOException {
-        Path merged = run.resolve("manifest.json");
-        assertThatThrownBy(() -> RunParts.mergeNew(run)).hasMessageContaining("has no results yet");
+    void shouldMergeWithoutWriting() throws IOException {
+        assertThatThrownBy(() -> RunReader.read(run)).hasMessageContaining("has no results yet");
         measure(0, true);
+        assertThat(RunReader.read(run).manifest().forks()).hasSize(2);
+        measure(1, true);
+        assertThat(RunReader.read(run).manifest().forks()).hasSize(4);
+        assertThat(run.toFile().list()).containsExactlyInAnyOrder("job.json", "parts");
+    }
 
-        RunParts.mergeNew(run);
+    @Test
+    void shouldKeepTheOtherPartsIfOneIsDamaged() throws IOException {
+        measure(0, true);
+        measure(1, true);
+        Files.writeString(run.resolve("parts/0/20260101T000000Z-run/manifest.json"), "[]");
 
-        assertThat(ManifestReader.read(merged).forks()).hasSize(2);
-        Files.writeString(merged, "as it was");
-        Files.setLastModifiedTime(merged, FileTime.from(Instant.now().plusSeconds(9)));
-        RunParts.mergeNew(run);
-        assertThat(merged).hasContent("as it was");
+        Run read = RunReader.read(run);
+
+        assertThat(read.manifest().forks()).hasSize(2);
+        assertThat(read.problems().get(0)).startsWith("parts/0/").contains("names no schema");
     }
 
     @Test
     void shouldRefuseAnOrdinaryRun() throws IOException {
         Files.delete(run.resolve("job.json"));
 
-        assertThatThrownBy(() -> new RunParts(run))
+        assertThatThrownBy(() -> new RunParts(RunFiles.open(run)))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("fizeau submit");
     }

@@ -146,6 +146,18 @@ public final class TraceFile {
         } catch (final IOException e) {
             throw TransportException.badRequest("cannot read " + file + ": " + e.getMessage(), e);
         }
+        return parse(file.toString(), bytes);
+    }
+
+    /**
+     * Parses the content of a trace file.
+     *
+     * @param file names the file in error messages.
+     * @param bytes the content; the trace takes ownership of the array.
+     * @return the trace.
+     * @throws TransportException if the content is not a valid trace.
+     */
+    public static Trace parse(final String file, final byte[] bytes) {
         if (bytes.length < FIXED_BYTES || !Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
             throw TransportException.badRequest(file + " is no trace: it does not begin like one");
         }
@@ -189,7 +201,7 @@ public final class TraceFile {
         return new Trace(header, records, (int) size, notKept);
     }
 
-    private static String text(final Path file, final ByteBuffer buffer, final int end) {
+    private static String text(final String file, final ByteBuffer buffer, final int end) {
         if (end - buffer.position() < Short.BYTES) {
             throw broken(file);
         }
@@ -202,7 +214,7 @@ public final class TraceFile {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static TransportException broken(final Path file) {
+    private static TransportException broken(final String file) {
         return TransportException.badRequest(file + " is broken: its length or its header cannot be those of a trace");
     }
 }

@@ -1,0 +1,96 @@
+package io.fizeau.results.run;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A read-only handle for one file of a run, which need not exist. Obtained from {@link RunFiles}. Thread-safe. */
+public final class RunFile {
+    private static final Pattern ESCAPE = Pattern.compile("^[/\\\\]|(^|[/\\\\])\\.\\.([/\\\\]|$)");
+    private static final long MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
+
+    private final RunSource source;
+    private final MemoryBudget budget;
+    private final String name;
+    private final String displayName;
+
+    RunFile(final RunSource source, final MemoryBudget budget, final String name, final String displayName) {
+        this.source = source;
+        this.budget = budget;
+        this.name = name;
+        this.displayName = displayName;
+    }
+
+    /** Returns whether a name is relative and has no {@code ..} segment. */
+    static boolean isConfined(final String name) {
+        return !ESCAPE.matcher(name).find();
+    }
+
+    /** Returns the path within the run, such as {@code jmh/000.json}. */
+    public String name() {
+        return name;
+    }
+
+    String fileName() {
+        return name.substring(name.lastIndexOf('/') + 1);
+    }
+
+    MemoryBudget budget() {
+        return budget;
+    }
+
+    InputStream open() throws IOException {
+        return source.open(name);
+    }
+
+    /**
+     * Reads the whole file and charges it to the run's memory budget. The caller owns the array.
+     *
+     * @throws IOException if this is not a readable regular file inside the run.
+     * @throws ResultsException if the file does not fit into the budget.
+     */
+    public byte[] readAllBytes() throws IOException {
+        final long sizeBytes = source.sizeBytes(name);
+        if (sizeBytes > MAX_ARRAY_BYTES) {
+            throw new ResultsException(this, "is larger than 2 GiB: remove it from the run");
+        }
+        budget.reserve(sizeBytes);
+        try (InputStream in = open()) {
+            final byte[] bytes = new byte[(int) sizeBytes];
+            final int length = in.readNBytes(bytes, 0, bytes.length);
+            return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+        }
+    }
+
+    /**
+     * Returns the hexadecimal SHA-256 of the concatenated files, using constant memory.
+     *
+     * @throws IOException if a file cannot be read.
+     */
+    public static String sha256(final List<RunFile> files) throws IOException {
+        try {
+            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (final RunFile file : files) {
+                try (InputStream in = new DigestInputStream(file.open(), digest)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (final NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** Returns the location of the run and the name, for messages. */
+    @Override
+    public String toString() {
+        return displayName;
+    }
+}

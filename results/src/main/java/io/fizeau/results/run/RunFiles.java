@@ -1,0 +1,140 @@
+package io.fizeau.results.run;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Read-only access to an untrusted run: a folder, a ZIP file or a single JMH JSON file. All commands read runs through
+ * this class. It opens only regular files inside the run, charges what is read to one memory budget, and reports what it
+ * ignores; see {@code docs/received-runs.md}. Thread-safe, and needs no closing.
+ */
+public final class RunFiles {
+    private final Path location;
+    private final RunSource source;
+    private final MemoryBudget budget;
+    private final IgnoredEntries ignored = new IgnoredEntries();
+    private final NavigableSet<String> names;
+
+    private RunFiles(final Path location, final RunSource source, final long maxExpandedBytes) throws IOException {
+        this.location = location;
+        this.source = source;
+        this.budget = new MemoryBudget(location, maxExpandedBytes);
+        this.names = new TreeSet<>(source.scan(ignored, budget));
+    }
+
+    /**
+     * Lists the files of a run. Blocks while it verifies the checksums of a ZIP file.
+     *
+     * @param location a run folder, a {@link PackedRun} or a JMH JSON file.
+     * @throws ResultsException if it does not exist, cannot be read, or is a damaged or ambiguous archive.
+     */
+    public static RunFiles open(final Path location) {
+        final Optional<Path> packed = PackedRun.file(location);
+        if (packed.isPresent()) {
+            return ResultsException.isolate(location, () -> openZip(location, packed.get()));
+        }
+        if (!Files.exists(location)) {
+            throw new ResultsException(location, "there is no such run folder or file");
+        }
+        try {
+            return new RunFiles(
+                    location,
+                    Files.isDirectory(location) ? new FolderSource(location) : new SingleFile(location),
+                    Long.MAX_VALUE);
+        } catch (final IOException e) {
+            throw ResultsException.unreadable(location, e);
+        }
+    }
+
+    private static RunFiles openZip(final Path location, final Path file) {
+        try {
+            final ZipSource zip = new ZipSource(file);
+            return new RunFiles(location, zip, zip.maxExpandedBytes());
+        } catch (final IOException e) {
+            throw new ResultsException(
+                    file, "is no packed run, or a damaged one (" + e.getMessage() + "): copy or pack it again", e);
+        }
+    }
+
+    /** Returns whether the run is a single JMH JSON file. */
+    public boolean isSingleFile() {
+        return source instanceof SingleFile;
+    }
+
+    /** Returns whether the run had a regular file with this relative name when it was opened. */
+    public boolean contains(final String name) {
+        return names.contains(name);
+    }
+
+    /** Returns a handle for a relative name. The name may be untrusted: reading fails unless it is inside the run. */
+    public RunFile file(final String name) {
+        return new RunFile(source, budget, name, isSingleFile() ? location.toString() : location + "/" + name);
+    }
+
+    /** Returns the files whose relative names start with a prefix such as {@code traces/}, sorted by name. */
+    public List<RunFile> list(final String prefix) {
+        return names.subSet(prefix, prefix + Character.MAX_VALUE).stream()
+                .map(this::file)
+                .toList();
+    }
+
+    /** Returns the JMH JSON files: those of the forks, otherwise the merged one, otherwise none. */
+    public List<RunFile> jmhResults() {
+        if (isSingleFile()) {
+            return list("");
+        }
+        final List<RunFile> forks = list("jmh/").stream()
+                .filter(file -> file.name().matches("jmh/[^/]*\\.json"))
+                .toList();
+        return forks.isEmpty() && contains("jmh.json") ? List.of(file("jmh.json")) : forks;
+    }
+
+    /** Returns what has been ignored, one line per reason. The lines name the run and may contain control characters. */
+    public List<String> warnings() {
+        return ignored.lines().stream().map(line -> location + ": " + line).toList();
+    }
+
+    Path location() {
+        return location;
+    }
+
+    MemoryBudget budget() {
+        return budget;
+    }
+
+    IgnoredEntries ignored() {
+        return ignored;
+    }
+
+    /** A file that the user named directly. It may therefore be a symlink or a pipe. */
+    private record SingleFile(Path file) implements RunSource {
+        @Override
+        public List<String> scan(final IgnoredEntries ignored, final MemoryBudget budget) {
+            return List.of(String.valueOf(file.getFileName()));
+        }
+
+        @Override
+        public InputStream open(final String name) throws IOException {
+            return Files.newInputStream(resolve(name));
+        }
+
+        @Override
+        public long sizeBytes(final String name) throws IOException {
+            return Files.size(resolve(name));
+        }
+
+        private Path resolve(final String name) throws NoSuchFileException {
+            if (!name.equals(String.valueOf(file.getFileName()))) {
+                throw new NoSuchFileException(name);
+            }
+            return file;
+        }
+    }
+}

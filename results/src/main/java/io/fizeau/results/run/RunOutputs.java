@@ -1,0 +1,61 @@
+package io.fizeau.results.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Prevents a received run from redirecting the output of a command. Stateless. */
+public final class RunOutputs {
+    private RunOutputs() {}
+
+    /**
+     * Checks the value of {@code --out}. Symlinks outside the runs are the user's own and are allowed.
+     *
+     * @param out a file or directory, which need not exist.
+     * @param runs the locations that the command reads.
+     * @throws ResultsException if writing could follow a symlink, or open a pipe or device, inside one of the runs.
+     */
+    public static void check(final Path out, final List<Path> runs) {
+        try {
+            final List<Path> folders = new ArrayList<>();
+            for (final Path run : runs) {
+                if (FolderSource.isRun(run)) {
+                    folders.add(run.toRealPath());
+                }
+            }
+            final Path absolute = out.toAbsolutePath();
+            Path current = Objects.requireNonNull(absolute.getRoot());
+            for (final Path segment : absolute) {
+                final Path next = current.resolve(segment).normalize();
+                if (folders.stream().anyMatch(current::startsWith)) {
+                    rejectSpecialFiles(next, 0);
+                }
+                current = Files.isDirectory(next) ? next.toRealPath() : next;
+            }
+            if (folders.stream().anyMatch(current::startsWith)) {
+                rejectSpecialFiles(current, Integer.MAX_VALUE);
+            }
+        } catch (final IOException e) {
+            throw ResultsException.unwritable(out, e);
+        } catch (final UncheckedIOException e) {
+            throw ResultsException.unwritable(out, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    private static void rejectSpecialFiles(final Path start, final int maxDepth) throws IOException {
+        if (Files.exists(start, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> special =
+                    Files.find(start, maxDepth, (file, type) -> type.isSymbolicLink() || type.isOther())) {
+                special.findFirst().ifPresent(file -> {
+                    throw new ResultsException(file, "is a symlink or special file inside a run: choose another --out");
+                });
+            }
+        }
+    }
+}
