@@ -1,0 +1,67 @@
+package io.fizeau.results.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Invokes every registered command that takes a run, so that a new command is tested without further work. */
+final class RunCommands {
+    private RunCommands() {}
+
+    /** The outcome of a command; {@code errors} excludes progress lines. */
+    record Outcome(int status, String out, List<String> errors) {
+        /** Asserts that validation handled the input, not the fallback for unexpected exceptions. */
+        Outcome assertNoCrash() {
+            assertThat(String.join("\n", errors)).doesNotContain("cannot be processed", "\tat ");
+            assertThat(out + errors).doesNotContain("\033");
+            assertThat(status).isBetween(0, 2);
+            return this;
+        }
+    }
+
+    static List<String> names() {
+        return ResultsCommand.commandLine().getSubcommands().entrySet().stream()
+                .filter(command -> command.getValue().getCommandSpec().positionalParameters().stream()
+                        .anyMatch(parameter -> Set.of("RUN", "BASE").contains(parameter.paramLabel())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Runs a command on a run, and on a good one too if it takes several. Files go into the directory {@code out}. */
+    static Outcome invoke(String command, Path run, Path good, Path out) throws IOException {
+        Files.deleteIfExists(out.resolve("packed.zip"));
+        return switch (command) {
+            case "compare", "aa-report" -> execute(command, good, run);
+            case "history" -> execute(command, run, good);
+            case "choose" -> execute(command, run, good, "--size", "32", "--slo", "p50=1s");
+            case "export" -> execute(command, run, good, "--format", "csv", "--out", out);
+            case "report" -> execute(command, run, "--out", out.resolve("report.html"));
+            case "pack" -> execute(command, run, "--out", out.resolve("packed.zip"));
+            default -> execute(command, run);
+        };
+    }
+
+    static Outcome execute(Object... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int status = ResultsCommand.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
+        return new Outcome(
+                status,
+                out.toString(),
+                err.toString()
+                        .lines()
+                        .filter(line -> !line.matches("fizeau: \\d+ of \\d+ runs"))
+                        .toList());
+    }
+}
