@@ -16,6 +16,9 @@ public final class Slurm {
     private static final Pattern ADDRESS = Pattern.compile("NodeAddr=(\\S+)");
     private static final int USUAL_MOST = 1001;
 
+    /** A single long option whose value the user has not quoted. */
+    private static final Pattern OPTION_TO_QUOTE = Pattern.compile("(--[\\w-]+=)(?![\"']|.* --?\\w)(.+)");
+
     private Slurm() {}
 
     /**
@@ -33,6 +36,11 @@ public final class Slurm {
             final Path folder,
             final Path home,
             final List<String> command) {
+        // A backslash disables the filename patterns of sbatch, and a line break ends a directive.
+        if (!folder.toString().matches("[^\\\\\\p{Cc}]*")) {
+            throw TransportException.badRequest(
+                    "Slurm cannot write to a path with a backslash or a control character: choose another --out");
+        }
         return String.format(
                 Locale.ROOT,
                 """
@@ -40,14 +48,14 @@ public final class Slurm {
                 #SBATCH --job-name=fizeau-%s
                 #SBATCH --nodes=%d --ntasks-per-node=1 --exclusive
                 #SBATCH --requeue
-                #SBATCH --output=%s/logs/%%A-%%a.txt
+                #SBATCH --output=%s
                 %sset -euo pipefail
 
                 part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
                 servers=$(scontrol show hostnames "$SLURM_JOB_NODELIST" | grep -vx "$SLURMD_NODENAME" | paste -sd,)
 
                 # What this part has measured before one of its nodes was lost.
-                rm -rf %s/parts/$part
+                [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
                 status=0
                 %s %s --hosts "localhost,$servers" --via srun --out %s/parts/$part %s || status=$?
 
@@ -61,13 +69,29 @@ public final class Slurm {
                 """,
                 label,
                 nodes,
-                folder,
-                options.stream().map(option -> "#SBATCH " + option + '\n').collect(Collectors.joining()),
+                directiveValue(folder.toString().replace("%", "%%") + "/logs/%A-%a.txt"),
+                options.stream().map(Slurm::directive).collect(Collectors.joining()),
                 Host.quoted(folder.toString()),
                 Host.quoted(home + "/fizeau"),
                 command.get(0),
                 Host.quoted(folder.toString()),
                 Host.quoted(command.subList(1, command.size())));
+    }
+
+    private static String directive(final String option) {
+        if (option.chars().anyMatch(Character::isISOControl)) {
+            throw TransportException.badRequest(
+                    "--sbatch cannot contain control characters: give each option its own --sbatch");
+        }
+        final Matcher matcher = OPTION_TO_QUOTE.matcher(option);
+        return "#SBATCH " + (matcher.matches() ? matcher.group(1) + directiveValue(matcher.group(2)) : option) + '\n';
+    }
+
+    /** Quotes a value for the parser of sbatch, which is not a shell. */
+    private static String directiveValue(final String value) {
+        return Host.quoted(value).equals(value)
+                ? value
+                : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     /**
