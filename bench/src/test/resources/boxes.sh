@@ -4,6 +4,7 @@
 #   boxes.sh slurm DIR COUNT     after start: makes a cluster of them          boxes.sh hurry DIR 0
 # Box 0 is the one of the user, where commands run: nsenter --net=/run/netns/NAME-0. NAME is the last part of DIR.
 # $DIR/boxN.sh, if it is there, runs in the mount namespace of box N before its sshd starts.
+# Each box has its own /tmp, which is $DIR/tmpN. DIR must be directly in /tmp.
 set -eu
 command=$1
 export dir=$2
@@ -26,7 +27,7 @@ case $command in
             ip -n "$name-$box" addr add "10.77.0.$box/24" dev eth0
             ip -n "$name-$box" link set eth0 up
             ip -n "$name-$box" link set lo up
-            mkdir -p "$dir/box$box"
+            mkdir -p "$dir/box$box" "$dir/tmp$box/$name"
             cat >"$dir/sshd$box" <<EOF
 ListenAddress 10.77.0.$box
 HostKey $dir/hostkey
@@ -39,7 +40,9 @@ EOF
             printf 'Host box%s\n HostName 10.77.0.%s\n' "$box" "$box" >>"$dir/config"
             [ -f "$dir/box$box.sh" ] || : >"$dir/box$box.sh"
             nsenter --net="/run/netns/$name-$box" unshare --mount --uts sh -ec \
-                "mount -t sysfs none /sys; hostname box$box; . '$dir/box$box.sh'; exec /usr/sbin/sshd -f '$dir/sshd$box'"
+                "mount -t sysfs none /sys; hostname box$box
+                mount --bind '$dir' '$dir/tmp$box/$name'; mount --rbind '$dir/tmp$box' /tmp
+                . '$dir/box$box.sh'; exec /usr/sbin/sshd -f '$dir/sshd$box'"
         done
         cat >>"$dir/config" <<EOF
 Host *

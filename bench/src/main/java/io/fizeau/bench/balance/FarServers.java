@@ -1,6 +1,5 @@
 package io.fizeau.bench.balance;
 
-import io.fizeau.bench.settings.BenchmarkJvm;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
@@ -8,6 +7,7 @@ import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.Lifeline;
 import io.fizeau.transports.link.LinkClient;
 import java.io.BufferedReader;
@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Simulated servers on other hosts of the run, dealt out in turn. Each host has one process for its servers. Used by one thread. */
-final class FarServers implements Servers {
+public final class FarServers implements Servers {
     private static final String LISTENING = "listening ";
     private static final String LATE = "late ";
     private static final String KILL = "kill ";
@@ -48,20 +48,20 @@ final class FarServers implements Servers {
             final List<Double> slowness,
             final int messageBytes) {
         final int hosts = Math.min(network.hosts().size() - 1, slowness.size());
-        final List<String> addresses = network.members(hosts).get(0);
         try {
             for (int host = 0; host < hosts; host++) {
                 final int first = host;
-                final List<String> arguments = new ArrayList<>(BenchmarkJvm.flags());
-                arguments.addAll(List.of(
-                        FarServers.class.getName(),
-                        transport.spec().text(),
-                        addresses.get(host),
-                        Integer.toString(messageBytes)));
+                final List<String> arguments = new ArrayList<>(List.of(Integer.toString(messageBytes)));
                 IntStream.range(0, slowness.size())
                         .filter(server -> server % hosts == first)
                         .forEach(server -> arguments.add(slowness.get(server).toString()));
-                groups.add(start(network.start(1 + host, arguments)));
+                groups.add(start(
+                        network,
+                        new LaunchRequest(
+                                LaunchRequest.Role.SIMULATED_SERVERS,
+                                1 + host,
+                                transport.spec().text(),
+                                arguments)));
             }
         } catch (final RuntimeException e) {
             close();
@@ -69,13 +69,17 @@ final class FarServers implements Servers {
         }
     }
 
-    private static Group start(final Process process) {
+    private static Group start(final LinkClient network, final LaunchRequest request) {
+        final Process process = network.start(request);
         final BufferedReader said = process.inputReader(StandardCharsets.UTF_8);
         final String addresses = answer(said, LISTENING);
         return new Group(
                 process,
                 said,
-                Stream.of(addresses.split("\t", -1)).map(Address::parse).toList());
+                Stream.of(addresses.split("\t", -1))
+                        .map(Address::parse)
+                        .map(network::reach)
+                        .toList());
     }
 
     private static String answer(final BufferedReader said, final String mark) {
@@ -127,7 +131,7 @@ final class FarServers implements Servers {
     /**
      * Serves until standard input ends.
      *
-     * @param args the spec string, the address of this host, the length of messages, and the slowness of each server.
+     * @param args the spec string, the bind address, the length of messages, and the slowness of each server.
      */
     public static void main(final String[] args) throws IOException {
         final PrintStream out = System.out;
@@ -140,12 +144,7 @@ final class FarServers implements Servers {
                 new BufferedReader(new InputStreamReader(Lifeline.ofThisProcess(), StandardCharsets.UTF_8));
         final NodeContext context = NodeContext.named("servers", System.err::println);
         try (SimulatedServers servers = new SimulatedServers(
-                transport,
-                () -> Address.parse(args[1] + ":0"),
-                slowness,
-                Integer.parseInt(args[2]),
-                context,
-                Thread::new)) {
+                transport, () -> Address.parse(args[1]), slowness, Integer.parseInt(args[2]), context, Thread::new)) {
             out.println(LISTENING
                     + IntStream.range(0, slowness.size())
                             .mapToObj(server -> servers.address(server).text())

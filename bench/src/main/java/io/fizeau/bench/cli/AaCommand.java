@@ -39,7 +39,9 @@ final class AaCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.measuring.elsewhere(settings).orElseGet(this::measure);
+        return options.measuring
+                .elsewhere(settings, options.transports(DEFAULTS))
+                .orElseGet(this::measure);
     }
 
     private int measure() {

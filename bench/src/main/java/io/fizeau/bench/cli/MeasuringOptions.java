@@ -1,6 +1,8 @@
 package io.fizeau.bench.cli;
 
 import io.fizeau.bench.hosts.HostsRun;
+import io.fizeau.bench.plan.BenchmarkCatalog;
+import io.fizeau.bench.plan.RunPlanner;
 import io.fizeau.bench.plan.RunRequest.ServerPlace;
 import io.fizeau.bench.runfolder.Manifest.FarManifest;
 import io.fizeau.bench.runfolder.Redaction;
@@ -12,6 +14,7 @@ import io.fizeau.bench.settings.LaunchSettings.Terminal;
 import io.fizeau.bench.settings.LaunchSettings.UserIdentity;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.transports.link.Lifeline;
 import io.fizeau.transports.link.LinkClient;
@@ -59,7 +62,7 @@ final class MeasuringOptions {
     @Option(
             names = "--redact",
             description =
-                    "leave names of hosts, the user's name, and the paths of the user's home and the working directory out of the run folder")
+                    "leave names and addresses of hosts, the user's name, and the paths of the user's home and the working directory out of the run folder")
     private boolean isRedacting;
 
     @Mixin
@@ -70,8 +73,8 @@ final class MeasuringOptions {
     }
 
     /** {@return the exit status of the command on other hosts; empty if it is to run here} */
-    Optional<Integer> elsewhere(final LaunchSettings settings) {
-        return hosts.run(settings, transports, out(settings.runs()));
+    Optional<Integer> elsewhere(final LaunchSettings settings, final List<String> specs) {
+        return hosts.run(settings, transports, specs, out(settings.runs()));
     }
 
     /** Refuses hosts for what is on this one only. */
@@ -113,18 +116,21 @@ final class MeasuringOptions {
             final List<String> here, final ServerPlace server, final String far, final UserIdentity user) {
         final List<String> names = new ArrayList<>(here);
         names.addAll(server.hostNames());
-        server.hosts()
-                .forEach(host -> names.addAll(List.of(FarManifest.hostName(host), FarManifest.fact(host, "/name"))));
+        final List<UserIdentity> users = new ArrayList<>(List.of(user));
+        final List<String> manifests = new ArrayList<>(server.hosts());
         if (!far.isEmpty()) {
-            // Whoever names it by a number has its name in there all the same.
-            names.add(FarManifest.hostName(far));
+            manifests.add(far);
+        }
+        for (final String manifest : manifests) {
+            names.addAll(FarManifest.namesAndAddresses(manifest));
+            users.add(FarManifest.user(manifest));
         }
         // Without its domain as well; a number has none.
         names.addAll(names.stream()
                 .filter(name -> !name.matches("[0-9.]*") && name.indexOf(':') < 0)
                 .map(name -> name.split("\\.", 2)[0])
                 .toList());
-        return Redaction.of(names.stream().filter(HostFiles::isKnown).toList(), user);
+        return Redaction.of(names.stream().filter(HostFiles::isKnown).toList(), users.toArray(UserIdentity[]::new));
     }
 
     /** On which hosts to measure. Written by picocli. */
@@ -152,15 +158,21 @@ final class MeasuringOptions {
         @Option(names = "--lifeline", hidden = true)
         private boolean isHeld;
 
-        Optional<Integer> run(final LaunchSettings settings, final TransportOptions transports, final Path out) {
+        Optional<Integer> run(
+                final LaunchSettings settings,
+                final TransportOptions transports,
+                final List<String> specs,
+                final Path out) {
             if (isHeld) {
                 Lifeline.hold();
             }
             if (hosts.isEmpty()) {
                 return Optional.empty();
             }
+            final List<TransportSpec> planned =
+                    new RunPlanner(BenchmarkCatalog.installed(), transports.transports()).networkTransports(specs);
             return Optional.of(
-                    HostsRun.run(hosts, isBySlurm(), settings, transports.classPaths(), out.toAbsolutePath()));
+                    HostsRun.run(hosts, isBySlurm(), settings, transports.classPaths(), planned, out.toAbsolutePath()));
         }
 
         /** {@return the exit status of the command on each of the hosts; empty if there are none} */

@@ -103,7 +103,9 @@ final class RunCommand implements Callable<Integer> {
         if (hasTwoSides) {
             options.measuring.requireOneHost("another build: its server would be this one's");
         }
-        return options.measuring.elsewhere(settings).orElseGet(() -> measure(hasTwoSides));
+        return options.measuring
+                .elsewhere(settings, options.transports(RunDefaults.RUN))
+                .orElseGet(() -> measure(hasTwoSides));
     }
 
     private int measure(final boolean hasTwoSides) {

@@ -112,7 +112,7 @@ final class RunOptions {
         final String checkedLabel = RunFolder.checkedLabel(label == null ? defaults.label() : label);
         final RunRequest request = new RunRequest(
                 profile,
-                transports.isEmpty() ? defaults.transports() : transports,
+                transports(defaults),
                 sizes,
                 rates,
                 suites.isEmpty() ? defaults.suites() : suites,
@@ -172,6 +172,11 @@ final class RunOptions {
 
     boolean isStrict() {
         return isStrict;
+    }
+
+    /** Returns the specs of {@code --transports}, or the command's default. */
+    List<String> transports(final RunDefaults defaults) {
+        return transports.isEmpty() ? defaults.transports() : transports;
     }
 
     private static int checkedRounds(final int given) {

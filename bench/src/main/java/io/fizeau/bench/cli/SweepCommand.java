@@ -132,7 +132,7 @@ final class SweepCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return measuring.elsewhere(settings).orElseGet(this::measure);
+        return measuring.elsewhere(settings, transports).orElseGet(this::measure);
     }
 
     private int measure() {

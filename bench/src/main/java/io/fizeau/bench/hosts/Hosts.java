@@ -1,16 +1,19 @@
 package io.fizeau.bench.hosts;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.hosts.Host.Via;
-import io.fizeau.bench.runfolder.BuildFacts;
 import io.fizeau.bench.runfolder.Manifest.FarManifest;
 import io.fizeau.bench.settings.LaunchSettings;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.link.Blackout;
+import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.Lifeline;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControl;
@@ -26,36 +29,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The hosts of a run, and the network between them as a {@link Link}: forks ask it for addresses, and for processes on the other hosts. So a host
  * needs no way to log in to another one, only this one does. Thread-safe.
  */
-final class Hosts implements Link {
-    /** Says where Fizeau is to be, whether it is there, and by which address ssh has come. */
-    private static final String PREPARE = """
-            set -e
-            all=${XDG_CACHE_HOME:-$HOME/.cache}/fizeau/hosts
-            mkdir -p "$all"
-            find "$all" -mindepth 1 -maxdepth 1 -mtime +30 -exec rm -rf {} +
-            here=$all/$1
-            [ ! -d "$here" ] || touch "$here"
-            echo "$here"
-            [ -d "$here" ] && echo there || echo missing
-            set -- $SSH_CONNECTION
-            echo "${3:-}"
-            """;
+final class Hosts implements AutoCloseable {
+    /** More than the nodes of the largest cluster, so that processes that are still exiting do not block a trial. */
+    private static final int MAX_PROCESSES_PER_HOST = 16;
 
-    private static final String INSTALL = """
-            mkdir -p "$1.$$" && tar -xf - -C "$1.$$" && mv -T "$1.$$" "$1" 2>/dev/null || [ -d "$1" ] || why=1
-            rm -rf "$1.$$"
-            exit ${why:-0}
-            """;
+    private static final Pattern IP_ADDRESS =
+            Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f]{1,4}(:[0-9a-f]{1,4}){7}(%[\\w.-]+)?");
 
     /**
      * A host that is ready.
@@ -71,8 +63,8 @@ final class Hosts implements Link {
             return "exec " + Host.quoted(home + "/fizeau") + ' ' + Host.quoted(arguments);
         }
 
-        String socket() {
-            return host.folder() + "/link";
+        String logs() {
+            return host.folder() + "/logs";
         }
     }
 
@@ -82,17 +74,30 @@ final class Hosts implements Link {
     private final Path folder;
     private final List<Host> hosts = new ArrayList<>();
     private final List<Ready> ready = Collections.synchronizedList(new ArrayList<>());
-    private final LinkControl control;
+    private final List<LinkControl> controls = Collections.synchronizedList(new ArrayList<>());
+    private final LaunchPlan plan;
+
+    /** The target host of each started process. Guarded by this. */
+    private final Map<Process, Ready> processes = new HashMap<>();
+
+    /** Guarded by this. */
+    private final Set<Ready> hostsWithLogs = new HashSet<>();
 
     /**
      * Connects to all, copies Fizeau where it is missing, and asks each what it is.
      *
      * @param names the client's host, then the server's, then more; each may be followed by {@code =} and the address to measure.
      * @param plugins the class paths of plug-ins, as {@link PluginLoader#text} writes them.
+     * @param transports the only transports that servers are started for.
      * @param settings where Fizeau is here, and whether somebody sits at a terminal.
      * @throws TransportException if one cannot take part: one line that says which, and why.
      */
-    Hosts(final List<String> names, final Via via, final String plugins, final LaunchSettings settings) {
+    Hosts(
+            final List<String> names,
+            final Via via,
+            final String plugins,
+            final List<TransportSpec> transports,
+            final LaunchSettings settings) {
         this.plugins = plugins;
         try {
             this.folder = ScratchDirectory.create("fizeau");
@@ -101,13 +106,16 @@ final class Hosts implements Link {
         }
         try {
             final Path home = settings.home();
-            final BuildFacts build = BuildFacts.read(home);
+            final RemoteInstallation installation = new RemoteInstallation(home, folder.resolve("archive"));
             final boolean mayAsk = settings.terminal().isInteractive();
-            names.forEach(name -> hosts.add(new Host(name.split("=", 2)[0], via, folder, mayAsk)));
+            for (final String name : names) {
+                final Path directory = Files.createDirectory(folder.resolve(Integer.toString(hosts.size())));
+                hosts.add(new Host(name.split("=", 2)[0], via, directory, mayAsk));
+            }
             final List<Ready> others = IntStream.range(0, names.size())
                     .parallel()
                     .filter(i -> !hosts.get(i).isHere())
-                    .mapToObj(i -> prepare(hosts.get(i), address(names.get(i)), home, build))
+                    .mapToObj(i -> prepare(hosts.get(i), address(names.get(i)), installation))
                     .toList();
             IntStream.range(0, names.size())
                     .forEach(i -> ready.add(others.stream()
@@ -115,15 +123,19 @@ final class Hosts implements Link {
                             .findFirst()
                             .orElseGet(() -> here(hosts.get(i), address(names.get(i)), home, others))));
             copyPlugins();
-            this.control = LinkControl.serve(this, error -> System.err.println(TransportException.textOf(error)));
-        } catch (final RuntimeException e) {
-            disconnect();
-            throw e;
-        }
-        try {
-            ready.stream()
-                    .filter(each -> each.host().isSsh())
-                    .forEach(each -> each.host().forward(each.socket(), control.path()));
+            this.plan = new LaunchPlan(
+                    transports, ready.stream().map(Ready::address).toList());
+            // Only the client and the server send requests. Each has its own socket, which identifies the sender.
+            for (int i = 0; i <= LaunchPlan.SERVER && !transports.isEmpty(); i++) {
+                controls.add(LinkControl.serve(
+                        new HostLink(i), error -> System.err.println(TransportException.textOf(error))));
+                if (hosts.get(i).isSsh()) {
+                    hosts.get(i).forward(socket(i), controls.get(i).path());
+                }
+            }
+        } catch (final IOException e) {
+            close();
+            throw new UncheckedIOException(e);
         } catch (final RuntimeException e) {
             close();
             throw e;
@@ -134,20 +146,13 @@ final class Hosts implements Link {
         return named.indexOf('=') < 0 ? "" : named.substring(named.indexOf('=') + 1);
     }
 
-    private Ready prepare(final Host host, final String address, final Path home, final BuildFacts build) {
-        final List<String> said;
-        try {
-            final int launcher = Arrays.hashCode(Files.readAllBytes(home.resolve("fizeau")));
-            final String id = build.jarSha256().substring(0, 16) + Integer.toHexString(launcher);
-            said = host.ask("set -- " + id + '\n' + PREPARE).lines().toList();
-            if (said.get(1).equals("missing")) {
-                host.send(archive(home), "set -- " + Host.quoted(said.get(0)) + '\n' + INSTALL);
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        final String found = host.isSsh() ? said.get(2) : Slurm.address(host.name());
-        return described(host, said.get(0), address.isEmpty() ? found : address);
+    private static Ready prepare(final Host host, final String address, final RemoteInstallation installation) {
+        final String home = installation.install(host);
+        final String loginAddress = host.isSsh()
+                ? ControlCharacters.escaped(
+                        host.ask("set -- $SSH_CONNECTION; echo \"${3:-}\"").strip())
+                : Slurm.address(host.name());
+        return described(host, home, address.isEmpty() ? loginAddress : address);
     }
 
     /** This host, which the others reach by the address that leads to them. */
@@ -168,25 +173,30 @@ final class Hosts implements Link {
 
     private static Ready described(final Host host, final String home, final String address) {
         final Ready unknown = new Ready(host, home, address, "");
-        final String manifest =
-                host.ask(unknown.launcher(List.of("java", FarManifest.class.getName(), host.name(), address)));
-        return new Ready(host, home, FarManifest.fact(manifest, "/address"), manifest.strip());
+        final String manifest = checkedManifest(
+                host.name(),
+                host.ask(unknown.launcher(
+                        List.of("java", FarManifest.class.getName(), host.name(), address, host.resolvedName()))));
+        return new Ready(host, home, FarManifest.fact(manifest, "/address"), manifest);
     }
 
-    /** What a release has, without the texts. */
-    private synchronized Path archive(final Path home) throws IOException {
-        final Path archive = folder.resolve("archive");
-        if (!Files.exists(archive)) {
-            Files.createDirectories(archive.resolve("lib"));
-            Files.createSymbolicLink(archive.resolve("fizeau"), home.resolve("fizeau"));
-            for (final String module : List.of("bench/target/benchmarks.jar", "results/target/results.jar")) {
-                final Path name = Path.of(module).getFileName();
-                final Path released = home.resolve("lib").resolve(name);
-                Files.createSymbolicLink(
-                        archive.resolve("lib").resolve(name), Files.exists(released) ? released : home.resolve(module));
+    /** Finds the manifest in the output of a host's JVM, validates it and returns it as one line. */
+    static String checkedManifest(final String name, final String output) {
+        final String error = "on " + name + ": invalid host manifest; check the Java installation there";
+        try {
+            final JsonNode manifest = new ObjectMapper()
+                    .readTree(output.lines()
+                            .filter(line -> line.startsWith("{"))
+                            .findFirst()
+                            .orElse("{}"));
+            if (!manifest.path("name").asText().equals(name)
+                    || !IP_ADDRESS.matcher(manifest.path("address").asText()).matches()) {
+                throw TransportException.badRequest(error);
             }
+            return manifest.toString();
+        } catch (final IOException e) {
+            throw TransportException.badRequest(error, e);
         }
-        return archive;
     }
 
     /** Copies plug-ins to where ssh leads; nodes of a cluster share a disk. */
@@ -239,74 +249,132 @@ final class Hosts implements Link {
         return List.copyOf(ready);
     }
 
-    /** Where the processes of the client find this. */
-    String socket() {
-        return client().host().isHere() ? control.path().toString() : client().socket();
+    /** Returns the path of the control socket on the client's or the server's host. */
+    String socket(final int host) {
+        return hosts.get(host).isHere()
+                ? controls.get(host).path().toString()
+                : hosts.get(host).folder() + "/link";
     }
 
-    @Override
-    public List<String> hosts() {
+    List<String> manifests() {
         return ready.stream().map(Ready::manifest).toList();
     }
 
-    @Override
-    public Process start(final int host, final List<String> arguments) {
-        final Ready to = ready.get(host);
-        final List<String> words = new ArrayList<>(List.of("java", "-D" + Lifeline.PROPERTY + "=true"));
-        if (to.host().isSsh()) {
-            words.add("-D" + LinkControl.PROPERTY + '=' + to.socket());
+    private synchronized Process launch(final int requester, final LaunchRequest request) {
+        final List<String> arguments =
+                plan.arguments(requester, request, host -> ready.get(host).logs());
+        final Ready target = ready.get(request.host());
+        processes.keySet().removeIf(process -> !process.isAlive());
+        if (Collections.frequency(processes.values(), target) >= MAX_PROCESSES_PER_HOST) {
+            throw TransportException.badRequest("the limit of " + MAX_PROCESSES_PER_HOST + " processes on "
+                    + target.host().name() + " is reached");
         }
-        words.addAll(PluginLoader.jvmArguments(plugins(to)));
-        arguments.stream()
-                .filter(argument -> Stream.of(LinkControl.PROPERTY, PluginLoader.PROPERTY)
-                        .noneMatch(own -> argument.startsWith("-D" + own + '=')))
-                .forEach(words::add);
+        if (processes.isEmpty()) {
+            deleteLogs();
+        }
+        final List<String> words = new ArrayList<>(List.of("java", "-D" + Lifeline.PROPERTY + "=true"));
+        if (request.host() == LaunchPlan.SERVER
+                && (target.host().isSsh() || target.host().isHere())) {
+            words.add("-D" + LinkControl.PROPERTY + '=' + socket(LaunchPlan.SERVER));
+        }
+        words.addAll(PluginLoader.jvmArguments(plugins(target)));
+        words.addAll(arguments);
+        String script = target.launcher(words);
+        if (request.role() == LaunchRequest.Role.CLUSTER_NODE) {
+            if (target.host().folder().isEmpty()) {
+                throw TransportException.badRequest("cluster nodes on separate hosts require --via ssh");
+            }
+            hostsWithLogs.add(target);
+            script = "mkdir -p " + Host.quoted(target.logs()) + " && " + script;
+        }
         try {
-            return new ProcessBuilder(to.host().command(to.launcher(words)))
+            final Process process = new ProcessBuilder(target.host().command(script))
                     .redirectErrorStream(true)
                     .start();
+            processes.put(process, target);
+            return process;
         } catch (final IOException e) {
             throw new TransportException(
-                    NextStep.FAIL_RUN, "nothing can be started on " + to.host().name() + ": " + e.getMessage(), e);
+                    NextStep.FAIL_RUN,
+                    "nothing can be started on " + target.host().name() + ": " + e.getMessage(),
+                    e);
         }
     }
 
-    @Override
-    public String serverBind() {
-        return new HostPort(ready.get(1).address(), 0).text();
+    /** Deletes the consensus logs of finished trials, which would otherwise fill the disk during a long run. */
+    private void deleteLogs() {
+        for (final Ready target : List.copyOf(hostsWithLogs)) {
+            hostsWithLogs.remove(target);
+            target.host().ask("rm -rf " + Host.quoted(target.logs()));
+        }
     }
 
-    @Override
-    public Address reach(final Address listening) {
-        return listening;
-    }
+    /** The requests of one host. */
+    private final class HostLink implements Link {
+        private static final int MAX_NODES = 64;
 
-    @Override
-    public List<List<String>> members(final int count) {
-        final List<String> addresses = IntStream.range(0, count)
-                .mapToObj(member -> ready.get(1 + member % (ready.size() - 1)).address())
-                .toList();
-        return Collections.nCopies(count, addresses);
-    }
+        private final int requester;
 
-    @Override
-    public void apply(final Impairment impairment) {
-        throw real();
-    }
+        HostLink(final int requester) {
+            this.requester = requester;
+        }
 
-    @Override
-    public void tcp(final TcpRoute route) {
-        throw real();
-    }
+        @Override
+        public List<String> hosts() {
+            return manifests();
+        }
 
-    @Override
-    public LinkReport report() {
-        throw real();
-    }
+        @Override
+        public Process start(final LaunchRequest request) {
+            return launch(requester, request);
+        }
 
-    @Override
-    public Blackout blackout(final Duration duration) {
-        throw real();
+        @Override
+        public String serverBind() {
+            return plan.bindAddress(LaunchPlan.SERVER);
+        }
+
+        @Override
+        public Address reach(final Address listening) {
+            return plan.checkedAddress(listening);
+        }
+
+        @Override
+        public List<List<String>> members(final int count) {
+            if (count > MAX_NODES) {
+                throw TransportException.badRequest(count + " nodes exceed the limit of " + MAX_NODES);
+            }
+            final List<String> addresses = IntStream.range(0, count)
+                    .mapToObj(
+                            member -> ready.get(1 + member % (ready.size() - 1)).address())
+                    .toList();
+            return Collections.nCopies(count, addresses);
+        }
+
+        @Override
+        public void apply(final Impairment impairment) {
+            throw real();
+        }
+
+        @Override
+        public void tcp(final TcpRoute route) {
+            throw real();
+        }
+
+        @Override
+        public LinkReport report() {
+            throw real();
+        }
+
+        @Override
+        public Blackout blackout(final Duration duration) {
+            throw real();
+        }
+
+        @Override
+        public void close() {
+            // Hosts owns the connections.
+        }
     }
 
     private static TransportException real() {
@@ -315,11 +383,7 @@ final class Hosts implements Link {
 
     @Override
     public void close() {
-        control.close();
-        disconnect();
-    }
-
-    private void disconnect() {
+        controls.forEach(LinkControl::close);
         hosts.forEach(Host::close);
         try {
             ScratchDirectory.delete(folder);

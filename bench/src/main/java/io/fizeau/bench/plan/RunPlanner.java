@@ -5,6 +5,7 @@ import io.fizeau.bench.plan.Row.Params;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.OpenFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Suite;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Turns what a user asks for into rows. */
 public final class RunPlanner {
@@ -121,6 +123,33 @@ public final class RunPlanner {
     /** However slowly this JVM started, there is time for three transports, because a run is there to compare. */
     private Duration countedForkStart() {
         return forkStart.compareTo(MOST_COUNTED) < 0 ? forkStart : MOST_COUNTED;
+    }
+
+    /**
+     * Returns the transports that a multi-host run can serve, including their baselines without security or layers.
+     * Ignores availability and time budgets, which depend on the client's host.
+     *
+     * @param selected the specs of {@code --transports}; empty for the defaults of all suites.
+     * @throws TransportException if a spec is invalid.
+     */
+    public List<TransportSpec> networkTransports(final List<String> selected) {
+        final Set<String> specs = new LinkedHashSet<>(selected);
+        if (selected.isEmpty()) {
+            specs.addAll(registry.transports().keySet());
+            specs.addAll(TransportChoice.VARIANTS);
+            Suites.installed().stream()
+                    .filter(suite -> suite.plan().hasOwnTransports())
+                    .flatMap(suite -> catalog.find(suite.label()).stream())
+                    .forEach(benchmark ->
+                            specs.addAll(catalog.params(benchmark).getOrDefault(Params.TRANSPORT, List.of())));
+        }
+        return specs.stream()
+                .map(registry::resolve)
+                .flatMap(transport -> Stream.concat(Stream.of(transport), registry.bare(transport).stream()))
+                .filter(transport -> transport.guarantees().has(Guarantee.CROSSES_HOSTS))
+                .map(ConfiguredTransport::spec)
+                .distinct()
+                .toList();
     }
 
     /** Whether each transport is measured beside itself without security. */
@@ -258,6 +287,10 @@ public final class RunPlanner {
             final boolean isBetweenHosts = !request.server().hosts().isEmpty();
             if (isBetweenHosts && !has(Guarantee.CROSSES_HOSTS)) {
                 return leaveOut("its messages stay on one host");
+            }
+            if (isBetweenHosts && suite.label().equals("baseline")) {
+                leftOut.put(suite.label(), "it measures loopback only: run it without --hosts");
+                return false;
             }
             if (isBetweenHosts && NEED_A_LINK.contains(suite.label())) {
                 return leaveOut("no " + suite.label() + ": nobody can change the network between hosts");

@@ -27,7 +27,7 @@ record TransportChoice(List<ConfiguredTransport> chosen, Map<String, String> lef
     private static final List<String> FIRST = List.of("tcp-nio", "aeron-udp", "aeron-ipc", "tcp-blocking");
 
     /** Settings worth a row of their own in the default set, where the transport is there and the time allows. */
-    private static final List<String> VARIANTS = List.of("tcp-nio?wait=select");
+    static final List<String> VARIANTS = List.of("tcp-nio?wait=select");
 
     /**
      * Chooses.

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.fizeau.bench.settings.LaunchSettings.UserIdentity;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostManifest;
 import io.fizeau.core.host.JvmManifest;
 import io.fizeau.results.suite.Suite;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -284,6 +287,9 @@ public record Manifest(
             manifest.put("build", build);
             manifest.put("host", HostManifest.read());
             manifest.put("jvm", JvmManifest.read());
+            final UserIdentity user = UserIdentity.read();
+            manifest.put("userName", user.name());
+            manifest.put("userHome", user.home());
             return manifest;
         }
 
@@ -291,14 +297,29 @@ public record Manifest(
          * Prints the manifest of this host on one line.
          *
          * @param args what users call this host, and the address by which others reach it; an empty one for that of its name.
+         *     Further arguments are aliases of this host.
          */
         public static void main(final String[] args) throws IOException {
             final Map<String, Object> manifest = of(BuildFacts.read(Path.of("")));
             final InetAddress address = args[1].isEmpty() ? InetAddress.getLocalHost() : InetAddress.getByName(args[1]);
             manifest.put("name", args[0]);
+            manifest.put("aliases", String.join(" ", List.of(args).subList(1, args.length)));
             manifest.put("address", address.getHostAddress());
             manifest.put("network", HostManifest.interfaceOf(address));
             System.out.println(new ObjectMapper().writeValueAsString(manifest));
+        }
+
+        /** Returns the names and IP addresses of the host that a manifest describes. Some may be empty. */
+        public static List<String> namesAndAddresses(final String text) {
+            return Stream.of(hostName(text), fact(text, "/name"), fact(text, "/address"), fact(text, "/aliases"))
+                    .flatMap(names -> Stream.of(HostFiles.isKnown(names) ? names.split(" ", -1) : new String[0]))
+                    .map(name -> name.replaceAll("^.*@|%.*$", "")) // user@host, IPv6 zone ID
+                    .toList();
+        }
+
+        /** Returns the account that wrote a manifest, with empty values if it is not recorded. */
+        public static UserIdentity user(final String text) {
+            return new UserIdentity(fact(text, "/userName"), fact(text, "/userHome"));
         }
 
         /** {@return a fact of a manifest on one line} */

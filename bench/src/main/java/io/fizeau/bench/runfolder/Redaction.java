@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Leaves out of a run folder who ran it and where: names of hosts, the user's name, the paths of the user's home and of the working
@@ -86,17 +87,17 @@ public final class Redaction {
      * What to leave out.
      *
      * @param hostNames of this host and of others that were named; empty ones and {@code localhost} are passed over.
-     * @param user who runs it.
+     * @param users the accounts on all hosts.
      */
-    public static Redaction of(final Collection<String> hostNames, final UserIdentity user) {
+    public static Redaction of(final Collection<String> hostNames, final UserIdentity... users) {
         final List<Replacement> paths = new ArrayList<>();
         final String here = Path.of("").toAbsolutePath().toString();
-        if (!here.equals(user.home())) {
+        if (Stream.of(users).noneMatch(user -> here.equals(user.home()))) {
             // First, because it may be inside the user's home. It may be as short as /app, which /opt/app only ends
             // with.
             addPath(paths, "(?<![A-Za-z0-9_])", here, HERE);
         }
-        addPath(paths, "", user.home(), HOME);
+        Stream.of(users).forEach(user -> addPath(paths, "", user.home(), HOME));
         final List<Replacement> names = new ArrayList<>();
         hostNames.stream()
                 .map(String::strip)
@@ -105,8 +106,10 @@ public final class Redaction {
                 // A name with its domain before the name alone.
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .forEach(name -> names.add(Replacement.ofWord(name, HOST)));
-        if (!user.name().isEmpty() && !user.name().equals(ROOT)) {
-            names.add(Replacement.ofWord(user.name(), USER));
+        for (final UserIdentity user : users) {
+            if (!user.name().isEmpty() && !user.name().equals(ROOT)) {
+                names.add(Replacement.ofWord(user.name(), USER));
+            }
         }
         return new Redaction(paths, names);
     }
@@ -142,7 +145,12 @@ public final class Redaction {
             // Arrays are JMH's results, which are for programs; the rest is for people too.
             final ObjectWriter writer =
                     document.startsWith("[") ? JSON.writer() : JSON.writerWithDefaultPrettyPrinter();
-            return writer.writeValueAsString(redacted("", JSON.readTree(document))) + '\n';
+            final JsonNode root = redacted("", JSON.readTree(document));
+            if (root instanceof ObjectNode object && root.path("name").isTextual()) {
+                // At the top level this is a host's name, not an identifier.
+                object.put("name", text(root.path("name").asText()));
+            }
+            return writer.writeValueAsString(root) + '\n';
         } catch (final JsonProcessingException e) {
             throw new IllegalStateException("what is to be redacted is no JSON", e);
         }

@@ -10,6 +10,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.trace.Trace;
+import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.LinkClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,14 +57,15 @@ public final class ServerProcess implements Server {
 
     private final boolean isHere;
 
-    private ServerProcess(final Process process, final boolean isHere) {
+    private ServerProcess(final Process process, final Optional<LinkClient> network) {
         this.process = process;
-        this.isHere = isHere;
+        this.isHere = network.isEmpty();
         this.commands = process.outputWriter(StandardCharsets.UTF_8);
         read("server-out", process.getInputStream(), this::onLine);
         read("server-err", process.getErrorStream(), this::onErrorLine);
         try {
-            this.address = awaitAddress();
+            final Address reported = awaitAddress();
+            this.address = network.map(link -> link.reach(reported)).orElse(reported);
         } catch (final RuntimeException e) {
             close();
             throw e;
@@ -80,11 +82,18 @@ public final class ServerProcess implements Server {
      * @throws TransportException if it does not come up; the message is the server's own, where it had one.
      */
     public static ServerProcess start(final String spec, final String bind, final ServerSettings settings) {
+        final Optional<LinkClient> network = LinkClient.toOtherHosts();
+        if (network.isPresent()) {
+            final List<String> parameters =
+                    List.of(settings.idle().name(), settings.service(), Boolean.toString(HostStalls.isRecording()));
+            return new ServerProcess(
+                    network.get().start(new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters)), network);
+        }
         return start(ServerMain.class, ServerMain.arguments(spec, bind, settings));
     }
 
     /**
-     * Starts a main class that ends up in {@link ServerMain#run}.
+     * Starts, on this host, a main class that ends up in {@link ServerMain#run}.
      *
      * @param args its arguments.
      * @return the server, which the caller closes.
@@ -99,16 +108,12 @@ public final class ServerProcess implements Server {
         }
         arguments.add(main.getName());
         arguments.addAll(args);
-        final Optional<LinkClient> network = LinkClient.toOtherHosts();
-        if (network.isPresent()) {
-            return new ServerProcess(network.get().start(1, arguments), false);
-        }
         final List<String> command = new ArrayList<>(List.of(
                 properties.javaHome().resolve("bin").resolve("java").toString(), "-cp", properties.classPath()));
         properties.classArchive().map(BenchmarkJvm::mappingClassesOf).ifPresent(command::addAll);
         command.addAll(arguments);
         try {
-            return new ServerProcess(new ProcessBuilder(command).start(), true);
+            return new ServerProcess(new ProcessBuilder(command).start(), Optional.empty());
         } catch (final IOException e) {
             throw new TransportException(
                     TransportException.NextStep.FAIL_RUN, "the server process cannot be started: " + e.getMessage(), e);
@@ -166,7 +171,8 @@ public final class ServerProcess implements Server {
     @Override
     public synchronized List<Trace> traces() {
         final List<Trace> traces = new ArrayList<>();
-        final String directory = ask(ControlLine.TRACES).orElse("");
+        // A remote server must not name a local directory to read and delete.
+        final String directory = isHere ? ask(ControlLine.TRACES).orElse("") : "";
         if (!directory.isEmpty()) {
             TraceFolder.take(Path.of(directory), traces::add);
         }

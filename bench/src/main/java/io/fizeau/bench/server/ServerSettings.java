@@ -56,11 +56,6 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
         return new ServerSettings(cpu, allowed, idle, newService);
     }
 
-    /** {@return the same for a server on another host} It chooses among its own processors. */
-    public ServerSettings onAnotherHost() {
-        return new ServerSettings(OptionalInt.empty(), CpuSet.of(), idle, service);
-    }
-
     /** Traces on their way from a server process to the one that measures: in a directory that is there for a moment. Stateless. */
     static final class TraceFolder {
         private static final String PREFIX = "fizeau-traces";

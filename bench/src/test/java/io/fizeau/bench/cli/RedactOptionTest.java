@@ -6,6 +6,7 @@ import io.fizeau.bench.plan.RunRequest.ServerPlace;
 import io.fizeau.bench.runfolder.Redaction;
 import io.fizeau.bench.settings.LaunchSettings.UserIdentity;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,5 +31,17 @@ class RedactOptionTest {
         final Redaction redaction =
                 MeasuringOptions.redaction(List.of("here", "unavailable: why"), new ServerPlace(server), "", NOBODY);
         assertThat(redaction.text("here, 10.1, unavailable")).isEqualTo("<host>, 10.1, unavailable");
+    }
+
+    @Test
+    void shouldRedactTheAddressesAliasesAndAccountOfEveryHost() {
+        final String manifest = """
+                {"name": "bob@lab", "address": "2001:db8:0:0:0:0:0:1%eth0", "aliases": "data.example.org 192.0.2.9",
+                 "userName": "bob", "userHome": "/srv/b"}
+                """;
+        final Redaction redaction =
+                MeasuringOptions.redaction(List.of(), new ServerPlace("process", List.of(manifest)), "", NOBODY);
+        assertThat(redaction.text("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
+                .isEqualTo("<user>@<host> [<host>]:80 <host> <host> ~/jdk");
     }
 }

@@ -78,9 +78,7 @@ final class Boxes implements AutoCloseable {
                 "nsenter", "--net=/run/netns/" + directory.getFileName() + "-0", directory + "/release/fizeau"));
         all.addAll(Arrays.asList(command.split(" ")));
         if (!command.startsWith("status")) {
-            all.addAll(
-                    2 + all.indexOf(directory + "/release/fizeau"),
-                    List.of("--out", directory.resolve("runs").toString()));
+            all.addAll(2 + all.indexOf(directory + "/release/fizeau"), List.of("--out", out().toString()));
         }
         all.addAll(arguments);
         all.addAll(Arrays.asList(more));
@@ -116,8 +114,13 @@ final class Boxes implements AutoCloseable {
         }
     }
 
+    /** Returns the directory for --out, whose name needs quoting for both sh and sbatch. */
+    Path out() {
+        return directory.resolve("Bob's \"runs\" #1 %j");
+    }
+
     Path runFolder() throws IOException {
-        try (Stream<Path> runs = Files.list(directory.resolve("runs"))) {
+        try (Stream<Path> runs = Files.list(out())) {
             return runs.findFirst().orElseThrow();
         }
     }

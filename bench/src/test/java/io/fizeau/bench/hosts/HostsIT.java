@@ -7,8 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,9 +39,17 @@ class HostsIT {
             "-i",
             "1");
 
+    /** Makes each login print to both streams, with invalid UTF-8 and without a final line break. */
+    private static final String BANNERS = """
+            mkdir -p $dir/box2
+            for home in $dir/box1 $dir/box2; do
+                printf '%s' 'printf "Welcome\\n\\377@"; printf "\\377" >&2' >$home/.bashrc
+            done
+            """;
+
     @Test
     void shouldMeasureBetweenTwoHostsAndBringTheResultsBack() throws IOException {
-        try (Boxes boxes = Boxes.start(2, "")) {
+        try (Boxes boxes = Boxes.start(2, BANNERS)) {
             Boxes.Run run = boxes.fizeau("run --hosts box1,box2 --rounds 1", SHORT, "-r", "100ms");
 
             assertThat(run.awaitEnd()).as(run.said()).isZero();
@@ -49,6 +62,7 @@ class HostsIT {
             assertThat(manifest.path("host").path("hostName").asText()).contains("box1");
             assertThat(folder.resolve("far/manifest.json")).content().contains("box2", "10.77.0.2");
             assertThat(folder.resolve("noise.json")).content().contains("server");
+            assertThat(folder.resolve("report.html")).exists();
             boxes.awaitQuiet();
         }
     }
@@ -113,9 +127,104 @@ class HostsIT {
 
             boxes.awaitQuiet();
             assertThat(run.awaitEnd()).isNotZero();
-            assertThat(run.said()).contains("What was measured is kept there: scp -r 'box1:");
+            assertThat(run.said()).contains("The results remain on the host: scp -r 'box1:");
             assertThat(boxes.find("manifest.json"))
                     .anySatisfy(file -> assertThat(file).content().contains("interrupted after"));
+        }
+    }
+
+    @Test
+    void shouldReplicateToFilesOnSeparateHostsAndRedactEveryFile() throws IOException {
+        try (Boxes boxes = Boxes.start(2, "")) {
+            Boxes.Run run = boxes.fizeau(
+                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --transports tcp-nio+raft?storage=file",
+                    SHORT.subList(2, SHORT.size()),
+                    "-r",
+                    "100ms");
+
+            assertThat(run.awaitEnd()).as(run.said()).isZero();
+            try (Stream<Path> files = Files.walk(boxes.runFolder())) {
+                assertThat(files.filter(Files::isRegularFile))
+                        .contains(boxes.runFolder().resolve("far/manifest-2.json"))
+                        .allSatisfy(file -> assertThat(file)
+                                .content(StandardCharsets.ISO_8859_1)
+                                .doesNotContainPattern("\\bbox[12]\\b|10\\.77\\.0\\."));
+            }
+            boxes.awaitQuiet();
+            assertThat(boxes.find("logs")).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldFailAndKeepRemoteResultsWhenOutIsUnwritable() throws IOException {
+        try (Boxes boxes = Boxes.start(1, "")) {
+            Boxes.Run run = boxes.fizeau("run --hosts box1,localhost --rounds 1", SHORT, "-r", "100ms");
+            await().atMost(Duration.ofSeconds(60)).until(() -> run.said().contains("Connecting"));
+            Files.createFile(boxes.out());
+
+            assertThat(run.awaitEnd()).as(run.said()).isEqualTo(4);
+            assertThat(run.said()).contains("scp -r 'box1:");
+            assertThat(boxes.find("000.json")).hasSize(1);
+
+            Boxes.Run next = boxes.fizeau("run --hosts box1,localhost", SHORT);
+            assertThat(next.awaitEnd()).isEqualTo(2);
+            assertThat(next.said()).contains("--out").doesNotContain("Connecting");
+        }
+    }
+
+    @Test
+    void shouldNotRunCommandsThatAHostSendsToItsControlSocket() throws IOException {
+        try (Boxes boxes = Boxes.start(1, "")) {
+            Boxes.Run run = boxes.fizeau("run --hosts localhost,box1", SHORT, "-r", "60s");
+            await().atMost(Duration.ofSeconds(90))
+                    .until(() -> boxes.processes(1).contains("ServerMain"));
+            Path socket = boxes.find("link").get(0);
+            Path victim = boxes.out().resolveSibling("victim");
+
+            assertThat(send(socket, "start 0\t-Xlog:gc:file=" + victim + "\t-version"))
+                    .contains("malformed");
+            assertThat(send(socket, "start SERVER\t0\ttcp-nio\tSPIN\tnone\ttrue"))
+                    .contains("rejected");
+            assertThat(send(socket, "start SERVER\t1\ttcp-nio\tSPIN\tnone\ttrue"))
+                    .contains("rejected");
+            assertThat(send(socket, "members 2000000000")).contains("limit");
+            assertThat(send(socket, "reach aeron:ipc?dir=/home#1")).contains("rejected");
+            assertThat(victim).doesNotExist();
+            run.process().children().forEach(ProcessHandle::destroy);
+            run.awaitEnd();
+        }
+    }
+
+    private static String send(Path socket, String request) throws IOException {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            channel.write(StandardCharsets.UTF_8.encode(request + '\n'));
+            return new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void shouldReplaceModifiedCachedFilesAndEvictOnlyItsOwn() throws IOException {
+        String staleCache = """
+                cache=$dir/box1/.cache/fizeau/hosts; old=$cache/0123456789abcdef01234567
+                mkdir -p $old/lib $old/runs $cache/notes
+                touch $old/lib/results.jar $old/runs/keep $cache/notes/keep
+                touch -t 200001010000 $old $cache/notes
+                """;
+        try (Boxes boxes = Boxes.start(1, staleCache)) {
+            // The client rejects --rounds 0, after the hosts have been prepared.
+            String command = "run --hosts localhost,box1 --rounds 0";
+            boxes.fizeau(command, SHORT).awaitEnd();
+            assertThat(boxes.find("keep")).hasSize(2);
+            assertThat(boxes.find("0123456789abcdef01234567/lib")).isEmpty();
+            Path jar = boxes.find("benchmarks.jar").stream()
+                    .filter(file -> !Files.isSymbolicLink(file))
+                    .findFirst()
+                    .orElseThrow();
+            Files.writeString(jar, "modified", StandardOpenOption.APPEND);
+
+            boxes.fizeau(command, SHORT).awaitEnd();
+
+            assertThat(Files.mismatch(jar, Path.of("target/benchmarks.jar"))).isEqualTo(-1);
         }
     }
 }

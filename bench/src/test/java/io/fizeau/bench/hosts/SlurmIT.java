@@ -56,7 +56,7 @@ class SlurmIT {
                     .pollInterval(Duration.ofSeconds(3))
                     .until(() -> {
                         boxes.sh("hurry", 0);
-                        return boxes.fizeau("status " + run, List.of()).awaitEnd() == 0;
+                        return boxes.fizeau("status", List.of(run.toString())).awaitEnd() == 0;
                     });
             JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();

@@ -97,4 +97,11 @@ class RedactionTest {
         }
         assertThat(folder.histograms().resolve("000-response.hlog")).content().contains("1,2,3,H+lab/");
     }
+
+    @Test
+    void shouldRedactTheNameOfAHostButNotOfATransport() {
+        assertThat(REDACTION.json("{\"name\": \"lab\", \"transports\": [{\"name\": \"tcp\"}]}"))
+                .contains("tcp")
+                .doesNotContain("lab");
+    }
 }

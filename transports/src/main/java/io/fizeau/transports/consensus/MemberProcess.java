@@ -8,6 +8,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.Lifeline;
 import io.fizeau.transports.link.LinkClient;
 import java.io.BufferedReader;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
@@ -100,7 +102,7 @@ public final class MemberProcess implements AutoCloseable {
 
     private Process start() {
         if (host != HERE) {
-            return LinkClient.ofThisProcess().orElseThrow().start(host, arguments);
+            return LinkClient.ofThisProcess().orElseThrow().start(launchRequest());
         }
         final List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
@@ -115,6 +117,19 @@ public final class MemberProcess implements AutoCloseable {
             throw new TransportException(
                     TransportException.NextStep.FAIL_RUN, "no process for a member of the group: " + e.getMessage(), e);
         }
+    }
+
+    /** Replaces the log's path, which exists on this host only, with an ID. The coordinator chooses the remote path. */
+    private LaunchRequest launchRequest() {
+        final int spec = arguments.indexOf(MemberProcess.class.getName()) + 1;
+        final List<String> parameters = new ArrayList<>(arguments.subList(spec + 1, arguments.size()));
+        final String log = parameters.get(1);
+        if (!log.equals(IN_MEMORY)) {
+            parameters.set(
+                    1,
+                    UUID.nameUUIDFromBytes(log.getBytes(StandardCharsets.UTF_8)).toString());
+        }
+        return new LaunchRequest(LaunchRequest.Role.CLUSTER_NODE, host, arguments.get(spec), parameters);
     }
 
     private Address awaitAddress() {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * A process on another host, as its starter sees it. {@link LinkControl} has started it, and carries lines to it and back. What it says
@@ -26,6 +27,12 @@ final class FarProcess extends Process {
     private static final int LOST = 255;
 
     private static final long END_MS = 5_000;
+
+    /** The stall log of an iteration is one line. */
+    private static final int MAX_LINE_BYTES = 16 << 20;
+
+    /** Output ends up in error messages, where a terminal would interpret these. */
+    private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\\t]]");
 
     private final SocketChannel channel;
     private final Pipe said;
@@ -51,7 +58,7 @@ final class FarProcess extends Process {
                     write(to, ByteBuffer.wrap((line + '\n').getBytes(StandardCharsets.UTF_8)));
                 }
             }
-        } catch (final IOException e) {
+        } catch (final IOException | NumberFormatException e) {
             status = LOST;
         } finally {
             ended.countDown();
@@ -91,9 +98,9 @@ final class FarProcess extends Process {
 
     private static void report(final Process process, final SocketChannel channel) {
         try (channel;
-                BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+                BufferedReader lines = BoundedLines.reader(process.getInputStream(), MAX_LINE_BYTES)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                write(channel, line);
+                write(channel, CONTROL_CHARACTER.matcher(line).replaceAll("?"));
             }
             awaitEnd(process);
             write(channel, EXIT + process.exitValue());

@@ -90,11 +90,10 @@ public interface Link extends AutoCloseable {
     /**
      * Starts a process of this program on another host. Lines go to it and come from it.
      *
-     * @param host its place in {@link #hosts()}.
-     * @param arguments what {@code java} gets behind the class path.
+     * @param request untrusted; rejected unless it is part of the run.
      * @return the process, which the caller ends.
      */
-    default Process start(final int host, final List<String> arguments) {
+    default Process start(final LaunchRequest request) {
         throw TransportException.badRequest("both ends of this link are on one host");
     }
 

@@ -90,16 +90,11 @@ public record LinkClient(Path socket) {
         return ask(LinkControl.HOSTS);
     }
 
-    /**
-     * As {@link Link#start}.
-     *
-     * @param host its place in {@link #hosts()}.
-     * @param arguments what {@code java} gets behind the class path.
-     */
-    public Process start(final int host, final List<String> arguments) {
+    /** Requests a process, which the caller destroys. If the request is rejected, it prints the reason and exits with 1. */
+    public Process start(final LaunchRequest request) {
         try {
             final SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-            return new FarProcess(channel, LinkControl.START + ' ' + host + '\t' + String.join("\t", arguments));
+            return new FarProcess(channel, LinkControl.START + ' ' + request.text());
         } catch (final IOException e) {
             throw new TransportException(
                     NextStep.FAIL_RUN, "no process can be started on another host: " + e.getMessage(), e);

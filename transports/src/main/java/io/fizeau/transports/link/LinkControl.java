@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.agrona.ErrorHandler;
 
 /**
@@ -47,6 +48,10 @@ public final class LinkControl implements AutoCloseable {
     /** In a namespace it goes with its last process, also when that is killed. */
     private static final Path OWN_MEMORY = Path.of("/dev/shm");
 
+    private static final int MAX_REQUEST_BYTES = 64 << 10;
+    private static final int MAX_CONNECTIONS = 256;
+
+    private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
     private final Link link;
     private final ErrorHandler errors;
     private final Path directory;
@@ -110,6 +115,10 @@ public final class LinkControl implements AutoCloseable {
         while (server.isOpen()) {
             try {
                 final SocketChannel channel = server.accept();
+                if (!connectionPermits.tryAcquire()) {
+                    channel.close();
+                    continue;
+                }
                 // Each on a thread of its own, so that one that says nothing keeps nobody waiting.
                 Lifeline.start("fizeau-link-control", () -> serve(channel));
             } catch (final ClosedChannelException e) {
@@ -123,21 +132,19 @@ public final class LinkControl implements AutoCloseable {
 
     private void serve(final SocketChannel channel) {
         try (channel;
-                BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8))) {
+                BufferedReader in = BoundedLines.reader(Channels.newInputStream(channel), MAX_REQUEST_BYTES)) {
             final String request = in.readLine();
-            if (request != null && request.startsWith(START)) {
-                final String[] words = request.substring(START.length() + 1).split("\t", -1);
+            if (request != null && request.startsWith(START + ' ')) {
                 FarProcess.serve(
-                        () -> link.start(
-                                Integer.parseInt(words[0]), List.of(words).subList(1, words.length)),
-                        channel,
-                        in);
+                        () -> link.start(LaunchRequest.parse(request.substring(START.length() + 1))), channel, in);
             } else if (request != null) {
                 final String answer = String.join("\n", answer(request)) + '\n';
                 Channels.newOutputStream(channel).write(answer.getBytes(StandardCharsets.UTF_8));
             }
         } catch (final IOException e) {
             errors.onError(e);
+        } finally {
+            connectionPermits.release();
         }
     }
 

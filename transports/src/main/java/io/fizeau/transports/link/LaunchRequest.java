@@ -1,0 +1,50 @@
+package io.fizeau.transports.link;
+
+import io.fizeau.core.error.TransportException;
+import java.util.List;
+
+/**
+ * A request to the coordinator of a multi-host run to start a process. It cannot express a JVM option or a main class.
+ * The coordinator checks it against its plan and builds the command line. Immutable.
+ *
+ * @param role the kind of process.
+ * @param host the index of the target in {@link Link#hosts()}.
+ * @param spec the transport's spec string.
+ * @param parameters the values that the role defines, without tabs or line breaks.
+ */
+public record LaunchRequest(Role role, int host, String spec, List<String> parameters) {
+    /** The kinds of process that a run starts on other hosts. */
+    public enum Role {
+        /** The server of a trial. Parameters: idle strategy, service time, whether to record host stalls. */
+        SERVER,
+        /** Load-balanced servers. Parameters: message size in bytes, then the slowdown factor of each server. */
+        SIMULATED_SERVERS,
+        /**
+         * A consensus node. Parameters: node ID, a UUID that identifies its log across restarts ({@code -} for memory),
+         * its address, then any keywords, numbers and peer addresses that its main class takes.
+         */
+        CLUSTER_NODE
+    }
+
+    /** Copies the parameters. */
+    public LaunchRequest {
+        parameters = List.copyOf(parameters);
+    }
+
+    static LaunchRequest parse(final String text) {
+        final List<String> fields = List.of(text.split("\t", -1));
+        try {
+            return new LaunchRequest(
+                    Role.valueOf(fields.get(0)),
+                    Integer.parseInt(fields.get(1)),
+                    fields.get(2),
+                    fields.subList(3, fields.size()));
+        } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw TransportException.badRequest("malformed launch request: expected role, host and transport", e);
+        }
+    }
+
+    String text() {
+        return role.name() + '\t' + host + '\t' + spec + '\t' + String.join("\t", parameters);
+    }
+}
