@@ -1,7 +1,6 @@
 package io.fizeau.bench.hosts;
 
 import io.fizeau.results.file.ScratchDirectory;
-import io.fizeau.results.document.OutputFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
