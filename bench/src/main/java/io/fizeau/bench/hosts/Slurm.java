@@ -36,6 +36,10 @@ public final class Slurm {
             final Path folder,
             final Path home,
             final List<String> command) {
+        if (command.stream().anyMatch(argument -> argument.matches("--(out|hosts|via)(=.*)?"))) {
+            throw TransportException.badRequest("the job sets --out, --hosts and --via of the submitted command;"
+                    + " to choose the folder, use: fizeau submit --out DIR " + command.get(0));
+        }
         // A backslash disables the filename patterns of sbatch, and a line break ends a directive.
         if (!folder.toString().matches("[^\\\\\\p{Cc}]*")) {
             throw TransportException.badRequest(

@@ -22,6 +22,15 @@ class SlurmTest {
     }
 
     @Test
+    void shouldRejectOptionsThatTheJobSets() {
+        for (String option : List.of("--out", "--out=x", "--hosts", "--via")) {
+            assertThatThrownBy(() ->
+                            Slurm.script("label", 2, List.of(), Path.of("/a"), Path.of("/opt"), List.of("run", option)))
+                    .hasMessageContaining("fizeau submit --out DIR run");
+        }
+    }
+
+    @Test
     void shouldRejectLineBreaksInDirectives() {
         assertThatThrownBy(() -> script("/a\nid")).hasMessageContaining("--out");
         assertThatThrownBy(() -> script("/a", "--comment=a\nid")).hasMessageContaining("--sbatch");
