@@ -62,7 +62,7 @@ final class MeasuringOptions {
     @Option(
             names = "--redact",
             description =
-                    "leave names and addresses of hosts, the user's name, and the paths of the user's home and the working directory out of the run folder")
+                    "redact host names, addresses, user names, and the home and working directories in the run folder")
     private boolean isRedacting;
 
     @Mixin

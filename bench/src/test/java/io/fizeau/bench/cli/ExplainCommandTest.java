@@ -94,7 +94,7 @@ class ExplainCommandTest {
         assertThat(run("explain", "sent")).isZero();
         assertThat(out()).isEqualTo(ofFolder);
         Files.writeString(home.resolve("results/runs/text.zip"), "text");
-        assertRefused("is no packed run", "explain", "text");
+        assertRefused("is a corrupt or unsupported ZIP file", "explain", "text");
     }
 
     @Test

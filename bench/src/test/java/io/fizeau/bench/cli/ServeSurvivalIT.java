@@ -56,7 +56,7 @@ class ServeSurvivalIT {
     private static final int IDLE_PEERS = 2_500;
     private static final int BOMB_PEERS = 400;
     private static final int BOMB_BYTES = 1_000_000;
-    private static final String REJECTED = "the connections together may take";
+    private static final String REJECTED = "exceeds what remains of the memory budget";
     private static final List<String> PAUSED =
             List.of("aeron-udp", "aeron-udp?driving=own", "aeron-ipc", "arq-selective", "shm", "tcp-nio", "http1");
     /** What the system says of a process that SIGTERM has ended. */

@@ -149,8 +149,9 @@ public final class MemoryBudget {
     }
 
     ExceededException exceeded(final long bytes) {
-        return new ExceededException("it needs " + bytes + " bytes, and the connections together may take " + limitBytes
-                + " bytes " + name + ": give the process more, or use a smaller maxMessage or fewer connections");
+        return new ExceededException("a request for " + bytes + " bytes exceeds what remains of the memory budget of "
+                + limitBytes + " bytes " + name
+                + ": raise that JVM limit, or use a smaller maxMessage or fewer connections");
     }
 
     void add(final BufferLease lease) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** How far a run on a cluster is. */
 @Command(
         name = "status",
-        description = "Shows how far a run of 'fizeau submit' is.",
+        description = "Shows the progress of a run of 'fizeau submit'.",
         footer = {"", "Exit status: 0 if all parts are complete, 1 if not, 2 for input that cannot be used."},
         mixinStandardHelpOptions = true,
         sortOptions = false)

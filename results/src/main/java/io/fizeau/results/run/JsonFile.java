@@ -113,16 +113,18 @@ final class JsonFile {
             throw new ResultsException(file, "is half a file: it ends inside the JSON, at line " + line(e), e);
         } catch (final JsonProcessingException e) {
             throw new ResultsException(
-                    file,
-                    isText(content)
-                            ? "is not JSON: line " + line(e) + " cannot be read"
-                            : "is not JSON: it is not text in UTF-8",
-                    e);
+                    file, isText(content) ? "is not JSON: line " + line(e) + " cannot be read" : notText(file), e);
         } catch (final CharConversionException e) {
-            throw new ResultsException(file, "is not JSON: it is not text in UTF-8", e);
+            throw new ResultsException(file, notText(file), e);
         } catch (final IOException e) {
             throw new ResultsException(file, "cannot be read (" + e.getClass().getSimpleName() + ")", e);
         }
+    }
+
+    private static String notText(final RunFile file) {
+        return file.name().endsWith(".json")
+                ? "is not JSON: it is not text in UTF-8"
+                : "is neither JSON nor a file named *.zip; if it is an archive, unpack it and name the folder";
     }
 
     private static boolean isBlank(final byte[] content) {

@@ -59,7 +59,10 @@ public final class RunFiles {
             return new RunFiles(location, zip, zip.maxExpandedBytes());
         } catch (final IOException e) {
             throw new ResultsException(
-                    file, "is no packed run, or a damaged one (" + e.getMessage() + "): copy or pack it again", e);
+                    file,
+                    "is a corrupt or unsupported ZIP file (" + e.getMessage()
+                            + "): copy it again, or unpack it and name the folder",
+                    e);
         }
     }
 

@@ -45,7 +45,7 @@ public final class RunParts {
      */
     public RunParts(final RunFiles files) {
         if (!isSubmitted(files)) {
-            throw new ResultsException(files.location(), "is no run that ./fizeau submit has begun");
+            throw new ResultsException(files.location(), "was not created by ./fizeau submit");
         }
         this.files = files;
         this.job = JsonFile.read(files.file(JOB));

@@ -224,7 +224,7 @@ public final class RunReader {
         }
         if (rows.isEmpty()) {
             throw new ResultsException(
-                    location, problems.isEmpty() ? "holds no forks: nothing was measured" : problems.get(0));
+                    location, problems.isEmpty() ? "contains no forks: nothing was measured" : problems.get(0));
         }
         final Manifest manifest = ManifestReader.absent(
                 String.valueOf(location.getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");

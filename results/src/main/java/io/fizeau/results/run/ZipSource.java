@@ -127,7 +127,8 @@ final class ZipSource implements RunSource {
                     if (expandedBytes > maxExpandedBytes) {
                         throw new ResultsException(
                                 file,
-                                "is no packed run: it would unpack to more than " + MAX_EXPANSION + " times its size");
+                                "expands to more than " + MAX_EXPANSION
+                                        + " times its size; if you trust this run, unpack it");
                     }
                 }
             }

@@ -46,7 +46,7 @@ public final class CsvExport {
      */
     public static ExportReport write(final List<Path> locations, final Path folder, final Progress progress) {
         try (CsvFiles files = new CsvFiles(folder)) {
-            final ExportReport report = new Ingestion(new Anew(files), progress).of(locations);
+            final ExportReport report = new Ingestion(new CsvTarget(files), progress).of(locations);
             if (report.read() > 0) {
                 files.publish();
                 PartFiles.copyColours(folder);
@@ -55,8 +55,8 @@ public final class CsvExport {
         }
     }
 
-    private record Anew(CsvFiles sink, Map<String, String> names) implements RunTarget {
-        Anew(final CsvFiles sink) {
+    private record CsvTarget(CsvFiles sink, Map<String, String> names) implements RunTarget {
+        CsvTarget(final CsvFiles sink) {
             this(sink, new HashMap<>());
         }
 

@@ -139,9 +139,10 @@ class PackCommandTest {
         for (int at = 100; at < 110; at++) {
             bytes[at] ^= 0x10;
         }
-        assertRefused("changed.zip", bytes, "is no packed run, or a damaged one");
-        assertRefused("half.zip", Arrays.copyOf(bytes, bytes.length / 2), "is no packed run, or a damaged one");
-        assertRefused("text.zip", "text".getBytes(StandardCharsets.UTF_8), "is no packed run, or a damaged one");
+        assertRefused("changed.zip", bytes, "is a corrupt or unsupported ZIP file");
+        assertRefused("half.zip", Arrays.copyOf(bytes, bytes.length / 2), "is a corrupt or unsupported ZIP file");
+        assertRefused("text.zip", "text".getBytes(StandardCharsets.UTF_8), "is a corrupt or unsupported ZIP file");
+        assertRefused("run.jar", bytes, "is neither JSON nor a file named *.zip");
         assertRefused("outside.zip", zip("../readme.txt", 1), "ignored ../readme.txt (outside the run)");
         assertRefused("bomb.zip", zip("bomb/manifest.json", 100 << 20), "more than 300 times its size");
         assertRefused("other.zip", zip("other/readme.txt", 1), "other: is no run folder");
