@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory budget of every registered transport, and of every registered layer over {@code tcp-nio}. */
 @Timeout(300)
@@ -156,6 +157,42 @@ class MemoryBudgetIT {
                     .isTrue();
         }
         assertThat(heap.usedBytes() + offHeap.usedBytes()).isLessThanOrEqualTo(baselineBytes);
+    }
+
+    /** The standard profile opens 10,000 connections to a server whose heap of 512 MiB admits 288 MiB. */
+    @ParameterizedTest
+    @MethodSource("connectionSuiteSpecs")
+    void shouldFitTenThousandConnectionsWithSmallMessages(String spec) {
+        assertThat(10_000 * reservedHeapBytes(spec, SMALL_BYTES)).isBetween(1L, 288L << 20);
+    }
+
+    static Stream<String> connectionSuiteSpecs() {
+        return specs().filter(spec -> spec.matches("(uds|(tcp|tls)-(nio|blocking))([?].*)?"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 16_000})
+    void shouldCountTheBuffersOfLargeTlsRecords(int length) {
+        assertThat(reservedHeapBytes("tls-blocking?keys=" + home.resolve("keys"), length)
+                        - reservedHeapBytes("tcp-blocking", length))
+                .isGreaterThanOrEqualTo(64 << 10);
+    }
+
+    /** Returns the heap that one connection has reserved after one round trip, and checks that closing releases it. */
+    private static long reservedHeapBytes(String spec, int length) {
+        ConfiguredTransport transport = resolve(spec);
+        MemoryBudget heap = MemoryBudget.ofProcess(false);
+        long baselineBytes = heap.usedBytes();
+        long reservedBytes;
+        try (Node node = open(transport)) {
+            Listener listener = node.listen(transport.loopbackAddress(), MemoryBudgetIT::echo);
+            Peer peer = new Peer(node, listener.address(), () -> node.poll(MAX_MESSAGES));
+            peer.exchange(length, 1, TIMEOUT);
+            assertThat(peer.responses).hasValue(1);
+            reservedBytes = heap.usedBytes() - baselineBytes;
+        }
+        await().atMost(TIMEOUT).until(() -> heap.usedBytes() <= baselineBytes);
+        return reservedBytes;
     }
 
     private static Delivery echo(Connection connection, DirectBuffer buffer, int offset, int length) {

@@ -1,6 +1,8 @@
 package io.fizeau.transports.tls;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.memory.MemoryAccount;
+import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.transports.blocking.BlockingStream;
 import io.fizeau.transports.blocking.BlockingStream.Deadline;
 import io.fizeau.transports.blocking.SocketStream;
@@ -18,6 +20,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class TlsStream implements BlockingStream {
     /** The session, the ciphers and the record buffers of an SSLSocket. */
     private static final int STATE_BYTES = 64 << 10;
+
+    /** The part of {@link #STATE_BYTES} that the JDK's SSLSocket needs until a large record grows its buffers. */
+    private static final int INITIAL_STATE_BYTES = 9 << 10;
+
+    private static final int MAX_SMALL_READ_BYTES = 4 << 10;
+    private static final int MAX_SMALL_WRITE_BYTES = 2 << 10;
 
     /** How long a close may take to tell the peer. */
     private static final long GOODBYE_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -59,7 +68,7 @@ final class TlsStream implements BlockingStream {
 
     @Override
     public int stateBytes() {
-        return STATE_BYTES;
+        return contexts.prefersNativeMemory() ? STATE_BYTES : INITIAL_STATE_BYTES;
     }
 
     @Override
@@ -86,6 +95,9 @@ final class TlsStream implements BlockingStream {
     @Override
     public void accept() throws IOException {
         tcp.accept();
+        if (tcp.socket() instanceof WatchedSocket below) {
+            below.unreservedBytes.set(STATE_BYTES - stateBytes());
+        }
         try {
             shakeHands(contexts.over(tcp.socket(), true));
         } catch (final PeerRefusedException e) {
@@ -122,6 +134,9 @@ final class TlsStream implements BlockingStream {
     public int read(final ReceiveBuffer in) throws IOException {
         try {
             final int count = SocketStream.read(input, in);
+            if (count > 0 && tcp.socket() instanceof WatchedSocket below) {
+                below.bufferedBytes = 0;
+            }
             if (count < 0 && tcp.socket() instanceof WatchedSocket below && below.hasEnded) {
                 throw new IOException("the peer's stream was cut off");
             }
@@ -136,6 +151,9 @@ final class TlsStream implements BlockingStream {
 
     @Override
     public void write(final FrameWriter out) throws IOException {
+        if (out.unwrittenBytes() > MAX_SMALL_WRITE_BYTES && tcp.socket() instanceof WatchedSocket below) {
+            below.reserveRecordBuffers();
+        }
         isWriting = true;
         try {
             SocketStream.write(output, out);
@@ -189,6 +207,28 @@ final class TlsStream implements BlockingStream {
     static final class WatchedSocket extends Socket {
         private volatile boolean hasHeard; // by the reading thread
         private volatile boolean hasEnded; // by the reading thread
+        private long bufferedBytes; // by the reading thread: received since the last plaintext
+        private final AtomicInteger unreservedBytes = new AtomicInteger();
+        private final MemoryAccount memory = new MemoryAccount();
+
+        /** Reserves full-size record buffers once. Closes the socket if the budget is exhausted. */
+        private void reserveRecordBuffers() throws IOException {
+            if (unreservedBytes.get() > 0) {
+                try {
+                    memory.reserve(unreservedBytes.getAndSet(0), 0);
+                } catch (final MemoryBudget.ExceededException e) {
+                    close();
+                    throw PeerRefusedException.ofMemory(e);
+                }
+            }
+        }
+
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // both calls are thread-safe
+        public void close() throws IOException {
+            memory.close();
+            super.close();
+        }
 
         @Override
         public InputStream getInputStream() throws IOException {
@@ -207,7 +247,13 @@ final class TlsStream implements BlockingStream {
 
             @Override
             public int read(final byte[] bytes, final int offset, final int length) throws IOException {
-                return seen(super.read(bytes, offset, length));
+                // The length is the rest of a record, whose buffer exists even if the peer never sends it.
+                if (bufferedBytes + length > MAX_SMALL_READ_BYTES) {
+                    reserveRecordBuffers();
+                }
+                final int count = super.read(bytes, offset, length);
+                bufferedBytes += Math.max(0, count);
+                return seen(count);
             }
 
             private int seen(final int result) {
