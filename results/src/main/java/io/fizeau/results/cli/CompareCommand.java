@@ -115,6 +115,16 @@ final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        try {
+            return compare();
+        } catch (final OutOfMemoryError | StackOverflowError e) {
+            // Picocli maps only exceptions to CRASHED. An uncaught error exits with 1, which means REGRESSED.
+            throw new IllegalStateException(
+                    "the runs are too large to compare: raise -Xmx or -Xss in _JAVA_OPTIONS", e);
+        }
+    }
+
+    private int compare() {
         final List<String> unread = new ArrayList<>();
         final Side ofBase = side(base, moreBase, unread);
         final Side ofCandidate = side(candidate, moreCandidate, unread);

@@ -50,6 +50,23 @@ class CompareCommandTest {
     }
 
     @Test
+    void shouldNotExitAsARegressionAfterAJvmError() {
+        final List<Path> runs = pair(1);
+        final PrintWriter failing = new PrintWriter(out) {
+            @Override
+            public void write(final String text, final int offset, final int length) {
+                throw new StackOverflowError("injected");
+            }
+        };
+
+        assertThat(ResultsCommand.commandLine()
+                        .setOut(failing)
+                        .setErr(new PrintWriter(err))
+                        .execute("compare", runs.get(0).toString(), runs.get(1).toString()))
+                .isEqualTo(CompareCommand.CRASHED);
+    }
+
+    @Test
     void shouldShowTheWorstFirstOnOneScreenWithinItsWidth() {
         assertThat(execute("compare", pair(1.2))).isZero();
         final List<String> lines = out.toString().lines().toList();
