@@ -170,7 +170,7 @@ final class Scenarios {
 
     /**
      * Of what is sent again one may not know which sending is answered. No round trip is measured that is shorter than that of the path,
-     * though the time-outs begin with one that is far too short.
+     * though the time-outs begin with one that is far too short. A sample that includes a timeout would inflate the smoothed RTT.
      */
     static void shouldMeasureNoImpossibleRoundTrip(final MechanismKind kind) {
         for (int seed = 1; seed <= 10; seed++) {
@@ -187,21 +187,23 @@ final class Scenarios {
             });
             simulation.afterEachStep(() -> {
                 if (simulation.steps() % LOOKS_EVERY == 0) {
-                    checkSamples(simulation, 2 * delayMs * Quiet.MS);
+                    checkSamples(kind, simulation, 2 * delayMs * Quiet.MS);
                 }
             });
             require(simulation.runUntil(simulation::isDone, 600 * Quiet.SECOND), "not finished over a longer path");
         }
     }
 
-    private static void checkSamples(final Simulation simulation, final long leastNs) {
+    private static void checkSamples(final MechanismKind kind, final Simulation simulation, final long leastNs) {
         if (simulation.isOpen()) {
-            checkSamples(simulation.client, leastNs);
-            checkSamples(simulation.server(), leastNs);
+            // A sender's sample may include the wait for the ACK after a lost one. A NAK receiver has no such wait.
+            final long maxNs = kind.protocol() > SELECTIVE ? leastNs + leastNs / 8 : Long.MAX_VALUE;
+            checkSamples(simulation.client, leastNs, maxNs);
+            checkSamples(simulation.server(), leastNs, maxNs);
         }
     }
 
-    private static void checkSamples(final VirtualUser user, final long leastNs) {
+    private static void checkSamples(final VirtualUser user, final long leastNs, final long maxNs) {
         final ReliabilityProtocol mechanism = user.session().mechanism();
         if (mechanism != null) {
             for (final String estimate : Footprint.textsOf(mechanism, "RttEstimator")) {
@@ -209,6 +211,10 @@ final class Scenarios {
                 require(
                         sampledNs == 0 || sampledNs >= leastNs,
                         "measured a round trip of " + sampledNs + " ns over a path of " + leastNs + " ns");
+                final long smoothedNs = Long.parseLong(estimate.replaceAll(".*smoothed (\\d+) ns.*", "$1"));
+                require(
+                        sampledNs == 0 || smoothedNs <= maxNs,
+                        "smoothed RTT of " + smoothedNs + " ns over a path of " + leastNs + " ns");
             }
         }
     }
