@@ -83,13 +83,18 @@ class MemoryBudgetIT {
         ConfiguredTransport transport = resolve(spec);
         assumeTrue(transport.guarantees().has(Guarantee.CROSSES_PROCESSES), "it cannot have a server process");
         List<String> flags = List.of(
-                "-Xmx" + HEAP_MIB + "m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
+                "-Xmx" + HEAP_MIB + "m",
+                "-XX:-UseSerialGC", // selected by the build through JAVA_TOOL_OPTIONS
+                "-XX:+UseG1GC",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:TieredStopAtLevel=1");
         try (FizeauProcess serve = FizeauProcess.start(home, flags, "serve", "--cpu", "none", "--transport", spec);
                 Node attacker = open(transport);
                 Node client = open(transport)) {
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(TIMEOUT)
-                    .until(() -> serve.out().contains("Client:"));
+                    .until(() -> !serve.handle().isAlive() || serve.out().contains("Client:"));
+            assertThat(serve.out()).as(serve.err()).contains("Client:");
             Address address = ServeSurvivalIT.address(serve);
             Runnable poll = () -> {
                 if (!serve.handle().isAlive()) {
