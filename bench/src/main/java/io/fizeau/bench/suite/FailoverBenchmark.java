@@ -4,7 +4,6 @@ import io.fizeau.bench.fixture.OpenLoopTrial;
 import io.fizeau.bench.fixture.Trial.TracedTrial;
 import io.fizeau.bench.fixture.TrialSettings;
 import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.load.StalledTime;
 import io.fizeau.core.settings.Sends;
 import io.fizeau.transports.consensus.FalseElections;
 import io.fizeau.transports.consensus.MemberFault;
@@ -90,17 +89,15 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
     public void endIteration() {
         final long endedNs = System.nanoTime();
         final long[] answersNs = trial.finish();
-        final long[] stalls = trial.stalls();
-        final StalledTime stalled = new StalledTime(stalls == null ? new long[0] : stalls);
         final double longestNs = faults.stream()
-                .mapToDouble(failed -> gapNs(answersNs, failed, stalled))
+                .mapToDouble(failed -> gapNs(answersNs, failed))
                 .max()
                 .orElse(Double.NaN);
         trial.leave(figures -> figures.with(List.of(
                 median("detection", MemberFault::detectionNs),
                 median("election", MemberFault::electionNs),
                 median("commit", MemberFault::commitNs),
-                median("gap", failed -> OptionalLong.of(gapNs(answersNs, failed, stalled))),
+                median("gap", failed -> OptionalLong.of(gapNs(answersNs, failed))),
                 new Figure("failover:longest", longestNs, "ns", AggregationPolicy.MAX),
                 Figure.mean("failover:falseElections", falseElectionsPerHour(endedNs), "1/h"))));
     }
@@ -119,12 +116,12 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
         return Figure.mean("failover:" + name, sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2], "ns");
     }
 
-    /** The longest time without an answer that has begun before the failure was over, less the time in which the host stopped a thread. */
-    private static long gapNs(final long[] answersNs, final MemberFault failed, final StalledTime stalled) {
+    /** Returns the longest raw gap between responses that overlaps the fault. Election timers also run during host stalls. */
+    private static long gapNs(final long[] answersNs, final MemberFault failed) {
         long longestNs = 0;
         for (int i = 1; i < answersNs.length && answersNs[i - 1] < failed.time().endsNs(); i++) {
             if (answersNs[i] > failed.time().beganNs()) {
-                longestNs = Math.max(longestNs, stalled.net(answersNs[i - 1], answersNs[i]));
+                longestNs = Math.max(longestNs, answersNs[i] - answersNs[i - 1]);
             }
         }
         return longestNs;
