@@ -15,12 +15,14 @@ import io.fizeau.transports.framing.ReceiveBuffer;
 import io.fizeau.transports.loop.Lifecycle;
 import io.fizeau.transports.loop.LivingConnection;
 import io.fizeau.transports.tls.engine.TlsErrors;
+import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
@@ -50,7 +52,7 @@ final class JdkConnection extends LivingConnection {
     private long sentNs = System.nanoTime();
     private long quietSinceNs;
     private long quietNs;
-    private @Nullable CompletableFuture<?> underWay;
+    private @Nullable Future<?> underWay;
     private @Nullable URI session;
     private int status;
     private @Nullable Throwable failure;
@@ -107,18 +109,38 @@ final class JdkConnection extends LivingConnection {
 
     private void post(final URI uri, final HttpRequest.BodyPublisher body) {
         sentNs = System.nanoTime();
-        final CompletableFuture<HttpResponse<Boolean>> sent = node.client()
-                .sendAsync(
-                        HttpRequest.newBuilder(uri).POST(body).build(),
-                        info -> new BodyInto(in, options.bodyBytes() + Protocol.NAME_BYTES, this::onTooLong));
-        underWay = sent;
-        // Whatever goes wrong comes to onAnswered.
-        final CompletableFuture<?> unused = sent.whenComplete(this::onAnswered);
+        final HttpRequest request = HttpRequest.newBuilder(uri).POST(body).build();
+        try {
+            underWay = node.workers().submit(() -> exchange(request));
+        } catch (final RejectedExecutionException e) {
+            onAnswered(null, e);
+        }
+    }
+
+    /**
+     * Blocks a pooled worker until the response arrives; an interrupt cancels the request. {@code sendAsync} would complete on
+     * {@code CompletableFuture}'s default executor, which starts a thread per task on JDK 17 with at most two CPUs.
+     */
+    private void exchange(final HttpRequest request) {
+        try {
+            onAnswered(
+                    node.client()
+                            .send(
+                                    request,
+                                    info -> new BodyInto(
+                                            in, options.bodyBytes() + Protocol.NAME_BYTES, this::onTooLong)),
+                    null);
+        } catch (final InterruptedException e) {
+            onAnswered(null, e);
+            Thread.currentThread().interrupt();
+        } catch (final IOException | RuntimeException e) {
+            onAnswered(null, e);
+        }
     }
 
     /** Only a request that is cancelled takes its connection with it; an answer that is not read to its end would keep it. */
     private void onTooLong(final ProtocolException found) {
-        final CompletableFuture<?> request;
+        final Future<?> request;
         synchronized (this) {
             breach = found;
             request = underWay;
@@ -352,7 +374,7 @@ final class JdkConnection extends LivingConnection {
     }
 
     private void release() {
-        final CompletableFuture<?> request;
+        final Future<?> request;
         final URI left;
         synchronized (this) {
             request = underWay;

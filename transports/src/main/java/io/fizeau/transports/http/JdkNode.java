@@ -142,6 +142,10 @@ final class JdkNode implements Node {
         final CompletableFuture<?> unused = told.whenComplete((answer, failure) -> farewells.remove(session));
     }
 
+    ExecutorService workers() {
+        return http.workers;
+    }
+
     void forget(final JdkConnection connection) {
         connections.remove(connection);
         LockSupport.unpark(waiter);
