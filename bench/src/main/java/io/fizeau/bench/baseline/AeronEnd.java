@@ -72,6 +72,7 @@ final class AeronEnd implements AutoCloseable {
         this.driver = driver;
         this.driverDirectory = driverDirectory;
         this.aeron = Aeron.connect(new Aeron.Context()
+                .preTouchMappedMemory(true)
                 .aeronDirectoryName(directory)
                 .driverAgentInvoker(driver == null ? null : driver.sharedAgentInvoker())
                 .useConductorAgentInvoker(true)

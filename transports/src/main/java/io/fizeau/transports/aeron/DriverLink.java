@@ -64,6 +64,7 @@ final class DriverLink {
         this.config = config;
         this.errors = new DriverErrors(context.errors(), directory, config);
         this.aeron = Aeron.connect(new Aeron.Context()
+                .preTouchMappedMemory(true)
                 .aeronDirectoryName(directory.toString())
                 .clientName(context.name())
                 .useConductorAgentInvoker(true)

@@ -133,7 +133,8 @@ final class SealedMemory implements AutoCloseable {
      */
     MappedByteBuffer map() throws IOException {
         try (FileChannel channel = channel()) {
-            return channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes);
+            // Pre-touched, so that the first lap of a ring takes no page faults.
+            return channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes).load();
         }
     }
 
