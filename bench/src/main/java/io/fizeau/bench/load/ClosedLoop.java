@@ -25,6 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
  * One message in flight: it is sent, the far end sends it back, and only then does the next one leave. It tells how fast a round
@@ -135,6 +136,7 @@ public final class ClosedLoop implements AutoCloseable {
      * @return the message's sequence.
      * @throws TransportException as there.
      */
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long recordedRoundTrip() {
         final long startNs = System.nanoTime();
         final long sequence = roundTrip();

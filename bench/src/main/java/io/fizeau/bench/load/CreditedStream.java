@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
  * Messages one way, as fast as they go, counted where they arrive: the far end acknowledges by cumulative credit, at most a
@@ -170,6 +171,7 @@ public final class CreditedStream implements AutoCloseable {
      * @return how many are acknowledged in this phase.
      * @throws TransportException if nothing gets on for too long, the connection closes, or wrong messages arrive.
      */
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long advance(final long messages) {
         target += messages;
         long confirmed = acknowledged();

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
  * Messages leave on a schedule that never asks whether the last one came back; the far end sends each one back, and its latency
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class OpenLoop implements AutoCloseable {
     private static final int POLL_LIMIT = 64;
     private static final int IDLES_PER_LOOK = 4096;
+
+    /** Long enough that an early send still runs the sender's wait loop. */
+    private static final long EARLY_SEND_DELAY_NS = 2_000;
     /** In a pass that checks bytes: each waits for the deadline. */
     private static final int MISSED_TO_GIVE_UP = 10;
 
@@ -139,8 +143,26 @@ public final class OpenLoop implements AutoCloseable {
      * @return its sequence, so that a benchmark has something to consume.
      * @throws TransportException if the connection closes or the far end is gone.
      */
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long sendNext() {
         return sender.sendNext();
+    }
+
+    /**
+     * Sends the next message as soon as none is in flight, and at its intended send time at the latest. This warms up
+     * {@link #sendNext()} at a high rate without overloading the server. It moves the schedule, so the phase's latencies
+     * must be discarded.
+     *
+     * @return the message's sequence.
+     * @throws TransportException if the connection closes or the server has exited.
+     */
+    public long sendEarly() {
+        final long intendedNs = sender.nextIntendedNs();
+        while (answered() < sender.accepted() && nowNs() - intendedNs < 0) {
+            outlet.idle(intendedNs);
+        }
+        sender.advanceSchedule(nowNs() + EARLY_SEND_DELAY_NS);
+        return sendNext();
     }
 
     /**

@@ -102,10 +102,7 @@ public final class PacedSender {
      * @return the message's sequence.
      */
     public long sendNext() {
-        if (!hasStarted) {
-            start();
-        }
-        final long dueNs = startNs + nextOffsetNs;
+        final long dueNs = nextIntendedNs();
         nextOffsetNs = schedule.nextOffsetNs();
         long nowNs = clock.nanoTime();
         if (nowNs - dueNs < 0) {
@@ -175,6 +172,20 @@ public final class PacedSender {
     /** How many messages had fallen due and not been accepted when {@link #finish} was called. */
     long backlog() {
         return backlog;
+    }
+
+    /** Returns the intended send time of the next message. Starts the schedule if necessary. */
+    long nextIntendedNs() {
+        if (!hasStarted) {
+            start();
+        }
+        return startNs + nextOffsetNs;
+    }
+
+    /** Shifts the schedule so that the next intended send time is no later than the given time. For warm-up only. */
+    void advanceSchedule(final long latestNs) {
+        final long shiftNs = Math.max(0, nextIntendedNs() - latestNs);
+        startNs -= shiftNs;
     }
 
     private void start() {

@@ -45,6 +45,9 @@ public record JmhArguments(Options options, List<String> paramNames) {
 
     private static final int WARMUP_PARTS = 4;
 
+    /** The limit of the adaptive warm-up, as a multiple of the profile's fixed warm-up. */
+    private static final long WARM_UP_LIMIT_FACTOR = 10;
+
     /** What the compilers take between such parts. */
     static final Duration COMPILING = Duration.ofMillis(1_650);
 
@@ -144,6 +147,13 @@ public record JmhArguments(Options options, List<String> paramNames) {
      */
     public int iterations(final Suite suite) {
         return warmupIterations(suite) + measuredIterations();
+    }
+
+    /** Returns the time limit of the adaptive warm-up; zero if {@code -wi}, {@code -w} or the suite fixes the warm-up. */
+    public Duration warmUpLimit(final Profile profile, final Suite suite) {
+        return options.getWarmupIterations().hasValue() || warmupIterations(suite) == 1
+                ? Duration.ZERO
+                : Duration.ofSeconds(WARM_UP_LIMIT_FACTOR * profile.warmupSeconds(suite));
     }
 
     /** {@return how many iterations of a fork are measured} */

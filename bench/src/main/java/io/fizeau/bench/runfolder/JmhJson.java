@@ -181,6 +181,7 @@ public final class JmhJson {
     private static List<String> withoutNotes(final Collection<String> jvmArgs) {
         return jvmArgs.stream()
                 .filter(argument -> !argument.startsWith("-D" + BenchProperties.NOTES + '=')
+                        && !argument.startsWith("-D" + BenchProperties.WARM_UP_LIMIT_MS + '=')
                         && !argument.startsWith("-D" + BenchProperties.CLASS_ARCHIVE + '=')
                         && !BenchmarkJvm.mapsClasses(argument)
                         && !argument.startsWith("-D" + TraceSettings.DIRECTORY + '=')

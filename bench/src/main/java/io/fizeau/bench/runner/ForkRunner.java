@@ -254,7 +254,12 @@ public final class ForkRunner implements AutoCloseable {
                 ? Duration.ofMillis(given.get().convertTo(TimeUnit.MILLISECONDS))
                 : jmh.longestIteration(profile, Suites.plannedAs(row.benchmark()))
                         .plus(OpenLoopTrial.beyondPlan(row.params()))
+                        .plus(warmUpLimit(row))
                         .plusSeconds(ITERATION_TIMEOUT_S + connectingSeconds(row));
+    }
+
+    private Duration warmUpLimit(final Row row) {
+        return jmh.warmUpLimit(profile, Suites.plannedAs(row.benchmark()));
     }
 
     private Duration forkLimit(final Row row) {
@@ -264,7 +269,10 @@ public final class ForkRunner implements AutoCloseable {
         final Duration given = jmh.options().getTimeout().hasValue()
                 ? iterationLimit(row).multipliedBy(jmh.iterations(Suites.plannedAs(row.benchmark())))
                 : Duration.ZERO;
-        return (planned.compareTo(given) > 0 ? planned : given).plus(PATIENCE).plusSeconds(connectingSeconds(row));
+        return (planned.compareTo(given) > 0 ? planned : given)
+                .plus(warmUpLimit(row))
+                .plus(PATIENCE)
+                .plusSeconds(connectingSeconds(row));
     }
 
     /** Ten thousand handshakes of TLS take a minute or more. */
@@ -275,6 +283,10 @@ public final class ForkRunner implements AutoCloseable {
     private String[] appended(final Options given, final Row row, final int index) {
         final List<String> arguments = new ArrayList<>(given.getJvmArgsAppend().orElse(List.of()));
         arguments.add(notes.jvmArgument());
+        if (!warmUpLimit(row).isZero()) {
+            arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS + '='
+                    + warmUpLimit(row).toMillis());
+        }
         arguments.addAll(classFlags);
         arguments.addAll(PluginLoader.jvmArguments(build.plugins()));
         folder.traces(index).ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY + '=' + path));

@@ -4,6 +4,7 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.datagram.trace.TraceSettings;
 import io.fizeau.transports.link.LinkControl;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,6 +37,9 @@ public record BenchProperties(
     /** The property with the path of the notes file. */
     public static final String NOTES = "fizeau.notes";
 
+    /** The property with the time limit of the adaptive warm-up. It requires at least two warm-up iterations. */
+    public static final String WARM_UP_LIMIT_MS = "fizeau.warmUpLimitMs";
+
     /** The property with the path of the archive that this JVM mapped its classes from. */
     public static final String CLASS_ARCHIVE = "fizeau.classArchive";
 
@@ -58,6 +62,11 @@ public record BenchProperties(
                         .filter(name -> System.getProperty(name) != null)
                         .map(name -> "-D" + name + '=' + System.getProperty(name))
                         .toList());
+    }
+
+    /** Returns the time limit of the adaptive warm-up in this fork; zero if the warm-up is fixed. */
+    public static Duration warmUpLimit() {
+        return Duration.ofMillis(Long.getLong(WARM_UP_LIMIT_MS, 0));
     }
 
     private static Optional<Path> path(final String property) {

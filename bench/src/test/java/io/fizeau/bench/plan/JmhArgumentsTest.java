@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JmhArgumentsTest {
+    @Test
+    void shouldAdaptTheWarmUpUnlessTheUserFixesIt() {
+        assertThat(JmhArguments.parse(List.of("-r", "2s")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
+                .hasSeconds(10);
+        assertThat(JmhArguments.parse(List.of("-wi", "3")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
+                .isZero();
+        assertThat(JmhArguments.parse(List.of("-w", "1s")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
+                .isZero();
+    }
+
     @Test
     void shouldTakeTimesFromTheProfileUnlessTheyAreGiven() {
         assertThat(JmhArguments.parse(List.of()).forkTime(Profile.STANDARD))

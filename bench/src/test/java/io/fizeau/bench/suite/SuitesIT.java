@@ -105,6 +105,20 @@ class SuitesIT {
         assertThat(Files.exists(folder.resolve("server.json"))).isEqualTo(hasProcess);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"RoundTripBenchmark.closed$", "OpenLoopBenchmark", "ThroughputBenchmark"})
+    void shouldMarkAForkWhoseWarmUpTimesOut(final String benchmark) throws Exception {
+        final RunResult result = one(options(benchmark)
+                .param("transport", "inproc")
+                .param("messageBytes", "32")
+                .param("sends", "each")
+                .warmupIterations(2)
+                .warmupTime(TimeValue.milliseconds(20))
+                .jvmArgsPrepend("-Dfizeau.warmUpLimitMs=100"));
+
+        assertThat(secondary(result, "warmup:timedOut")).isEqualTo(1);
+    }
+
     @Test
     void shouldTellWhichShareOfASpinningServersPollsFoundSomething() throws Exception {
         assertThat(secondary(run("RoundTripBenchmark.closed$", "tcp-nio", 32), "server:polls.useful"))

@@ -7,8 +7,10 @@ import io.fizeau.results.document.Document.Fact;
 import io.fizeau.results.document.Document.Table;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.stats.PairedRatio;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Suites;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,11 +59,27 @@ public final class FirstScreen {
         final List<Fact> remarks =
                 new ArrayList<>(List.of(new Fact("machine", machine.isEmpty() ? header.machine() : machine)));
         Fact.of("network", List.of(header.network())).forEach(remarks::add);
+        Fact.of("warm-up", unsettled()).forEach(remarks::add);
         Fact.of("invalid", reasons()).forEach(remarks::add);
         remarks.addAll(RunDocument.leftOut(table));
         Fact.of("unread", table.run().problems()).forEach(remarks::add);
         remarks.add(new Fact("more", "./fizeau show " + table.run().location() + " --full, or --why TRANSPORT"));
         return new Document(Document.NARROW, header.title(), answers(), tables, full.footnotes(), remarks);
+    }
+
+    /** Returns a warning that names the rows whose median depends on unsettled forks, if there are any. */
+    private List<String> unsettled() {
+        final String rows = table.run().rows().stream()
+                .filter(row -> 2 * WarmUpMetrics.unsettledForks(row)
+                        >= Math.max(1, row.okForks().size()))
+                .map(row -> row.key().transport() + " ("
+                        + Suites.plannedAs(row.key().benchmark()).label() + ')')
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return rows.isEmpty()
+                ? List.of()
+                : List.of("Not settled: " + rows
+                        + ". Use --profile standard, or a longer warm-up such as -- -wi 10 -w 3s.");
     }
 
     /** Of reasons that differ only in their figures, the first. */

@@ -2,6 +2,7 @@ package io.fizeau.results.validity;
 
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
@@ -44,6 +45,7 @@ public final class ValidityRules {
             MachineRules::spinningThreads,
             MachineRules::noise,
             MachineRules::stalls,
+            ValidityRules::warmUp,
             ValidityRules::steadiness);
 
     private ValidityRules() {}
@@ -238,5 +240,15 @@ public final class ValidityRules {
                 + " the second half differs from the first by more than " + Math.round((STEADY_FACTOR - 1) * 100)
                 + " %";
         return Stream.of(new Finding(false, text));
+    }
+
+    private static Stream<Finding> warmUp(final Run run, final Row row) {
+        final long unsettled = WarmUpMetrics.unsettledForks(row);
+        return unsettled == 0
+                ? Stream.empty()
+                : Stream.of(new Finding(
+                        false,
+                        "warm-up had not settled in " + unsettled + " of "
+                                + Figures.counted(row.okForks().size(), "fork")));
     }
 }

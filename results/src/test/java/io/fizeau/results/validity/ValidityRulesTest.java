@@ -40,6 +40,27 @@ class ValidityRulesTest {
     }
 
     @Test
+    void shouldWarnOfForksThatHadNotSettled() {
+        addWarmUp(0, "warmup:jit", 0.01);
+        addWarmUp(1, "warmup:jit", 0.3);
+        addWarmUp(2, "warmup:timedOut", 0);
+        addWarmUp(3, "warmup:timedOut", 1);
+
+        assertThat(first()).isEqualTo(new Validity(List.of(), List.of("warm-up had not settled in 2 of 4 forks")));
+    }
+
+    private void addWarmUp(final int round, final String label, final double value) {
+        builder.fork(
+                round,
+                RunFolderBuilder.ONE_WAY,
+                Map.of("transport", "tcp-nio"),
+                "thrpt",
+                "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[1]]}",
+                "{\"%s\": {\"score\": %s, \"scoreUnit\": \"fraction\", \"rawData\": [[%s]]}}"
+                        .formatted(label, value, value));
+    }
+
+    @Test
     void shouldRemarkIterationsThatDoNotCount() {
         builder.closed(0, "tcp-nio", "32", "[[8000, 2000]]", "[]", "[[8000, 2000]]");
         assertThat(first().reasons()).isEmpty();
