@@ -1,0 +1,48 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.run.ForkResult;
+
+/** The secondary results that describe host stalls and the stall-corrected latencies of a fork. Stateless. */
+public final class StallMetrics {
+    /** The upper estimate: the raw latencies of the messages scheduled outside stalls and their recovery windows. */
+    public static final String CORRECTED = "corrected";
+
+    /** The lower bound: the latencies of all messages minus the stall time that they overlap. */
+    public static final String CORRECTED_LOW = "corrected.low";
+
+    /** The fraction of the run time, from 0 to 1, during which the client or the server was stalled. */
+    public static final String FRACTION = "stalls:fraction";
+
+    /** The longest stall in nanoseconds. */
+    public static final String MAX = "stalls:max";
+
+    /** The fraction of the messages that {@link #CORRECTED} excludes. */
+    public static final String EXCLUDED = "stalls:excluded";
+
+    /** The fraction of the run time during which other threads of the client or the server used a CPU. */
+    public static final String OWN = "stalls:own";
+
+    /** The number of stalls that began while a message was in flight. */
+    public static final String IN_FLIGHT = "stalls:inFlight";
+
+    /** The expected value of {@link #IN_FLIGHT} if stalls are independent of the messages. */
+    public static final String IN_FLIGHT_EXPECTED = "stalls:inFlight.expected";
+
+    /** 1 if the independence check failed, so that the fork excluded no messages; otherwise 0. */
+    public static final String DEPENDENT = "stalls:dependent";
+
+    private static final String LEGACY_FRACTION = "undisturbed:stalled";
+    private static final String LEGACY_MAX = "undisturbed:longest";
+
+    private StallMetrics() {}
+
+    /** Returns the {@link #FRACTION} of a fork, or NaN if it recorded no stalls. */
+    public static double fraction(final ForkResult fork) {
+        return ForkMetrics.merged(fork, fork.secondary(FRACTION).isPresent() ? FRACTION : LEGACY_FRACTION);
+    }
+
+    /** Returns the longest stall of a fork in nanoseconds, or NaN if it recorded no stalls. */
+    public static double maxNs(final ForkResult fork) {
+        return ForkMetrics.merged(fork, fork.secondary(MAX).isPresent() ? MAX : LEGACY_MAX);
+    }
+}
