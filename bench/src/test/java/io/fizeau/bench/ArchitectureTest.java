@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.link.Lifeline;
 import java.util.Set;
 import java.util.TreeSet;
@@ -175,6 +177,20 @@ class ArchitectureTest {
     void shouldUseOfCoreOnly(String name, String others) {
         shouldUseOfOursOnly(
                 CORE + name, Stream.of(others.split(" ")).map(CORE::concat).toArray(String[]::new));
+    }
+
+    /** A fault that cooperates with the stall recorder, directly or through {@code Idle}, validates nothing. */
+    @Test
+    void shouldInjectFaultsThroughTheTransportSpiOnly() {
+        String faults = "io.fizeau.bench.selftest.fault";
+        shouldUseOfOursOnly(faults, CORE + "transport", CORE + "layer", CORE + "settings");
+        noClasses()
+                .that()
+                .resideInAPackage(faults)
+                .should()
+                .dependOnClassesThat(resideInAPackage(CORE + "settings")
+                        .and(not(type(Option.class).or(type(Settings.class)))))
+                .check(CLASSES);
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.fizeau.bench.selftest.Verification;
 import io.fizeau.bench.selftest.Verification.VerificationProgress;
 import io.fizeau.bench.settings.LaunchSettings;
 import io.fizeau.bench.settings.LaunchSettings.Terminal;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostManifest;
 import io.fizeau.core.registry.ConfiguredTransport;
 import java.lang.management.ManagementFactory;
@@ -29,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,8 +62,15 @@ final class VerifyInstrumentCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "do just these: clock, burn, stall, poisson-constant, poisson-exponential, window, unreachable,"
-                            + " slow-generator, spinners")
+                            + " slow-generator, spinners, stall-correction")
     private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--cases",
+            paramLabel = "REGEX",
+            description = "run only stall-correction, with the matching cases, such as spin-1ms/client/open/2;"
+                    + " '.' selects all of them")
+    private List<Pattern> cases = new ArrayList<>();
 
     @Option(
             names = "--format",
@@ -85,7 +94,11 @@ final class VerifyInstrumentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final List<Experiment> experiments = Experiments.named(only);
+        if (!cases.isEmpty() && !only.isEmpty()) {
+            throw TransportException.badRequest("--cases cannot be combined with --only");
+        }
+        final List<Experiment> experiments =
+                cases.isEmpty() ? Experiments.named(only) : List.of(Experiments.stallCorrection(cases));
         RunFolder.check(runs());
         return lock.holding(beside(), () -> {
             try (Interruption interruption = new Interruption()) {

@@ -22,6 +22,8 @@ import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.document.OutputFile;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,23 +85,28 @@ public final class ExperimentRunner {
                 "-w", milliseconds(series.warmup()),
                 "-i", Integer.toString(series.iterations()),
                 "-r", milliseconds(series.iteration())));
-        final List<ConfiguredTransport> transports = series.rows().stream()
+        return run(series.label(), series.rows(), series.rounds(), jmh);
+    }
+
+    /** Runs forks with any JMH arguments. The warm-up is adaptive unless they contain {@code -wi} or {@code -w}. */
+    ForkResults run(final String label, final List<Row> rows, final int rounds, final JmhArguments jmh) {
+        final List<ConfiguredTransport> transports = rows.stream()
                 .filter(row -> row.params().containsKey("transport"))
                 .map(row -> Transports.installed().resolve(row.transport()))
                 .toList();
         final RunPlan plan = new RunPlan(
-                series.rows(),
-                series.rounds(),
+                rows,
+                rounds,
                 1,
                 transports,
                 Map.of(),
                 jmh.forkTime(Profile.QUICK).plus(RunPlanner.FORK_START));
         final Map<Row, List<ForkFigures>> forks = new HashMap<>();
-        final RunFolder folder = RunFolder.create(runs, Instant.now(), series.label());
+        final RunFolder folder = RunFolder.create(runs, Instant.now(), label);
         folders.add(folder.path());
         progress.onForks(plan.forkCount());
         final RunOutcome outcome = new Rounds(plan, Profile.QUICK, jmh, RunLink.NONE, progress, interruption)
-                .run(List.of(RunSide.alone(folder, facts.apply(series.label(), transports))), (row, result) -> {
+                .run(List.of(RunSide.alone(folder, facts.apply(label, transports))), (row, result) -> {
                     final ForkFigures figures = new ForkFigures(result);
                     forks.computeIfAbsent(row, any -> new ArrayList<>()).add(figures);
                     mostStalled = Math.max(
@@ -109,7 +116,7 @@ public final class ExperimentRunner {
         if (!outcome.unwritable().isEmpty()) {
             throw new TransportException(NextStep.FAIL_RUN, outcome.unwritable());
         }
-        for (final Row row : series.rows()) {
+        for (final Row row : rows) {
             if (forks.getOrDefault(row, List.of()).size() < row.rounds()) {
                 throw new TransportException(
                         NextStep.FAIL_RUN,
@@ -175,6 +182,18 @@ public final class ExperimentRunner {
      */
     public boolean isInterrupted() {
         return interruption.isRequested();
+    }
+
+    /** Prints details that do not fit into an {@link Outcome}. */
+    void print(final String text) {
+        progress.onNote(text);
+    }
+
+    /** Writes or replaces a file next to the run folders, and prints its path. */
+    void save(final String fileName, final String text) throws IOException {
+        final Path file = runs.resolve(fileName);
+        OutputFile.writeNoFollow(file, text);
+        print("Wrote " + file);
     }
 
     private void requireNotInterrupted() {

@@ -11,6 +11,7 @@ import io.fizeau.bench.selftest.ForkSeries.Measuring;
 import io.fizeau.bench.selftest.Outcome.Expectation;
 import io.fizeau.bench.selftest.PoissonQueue.LittlesLaw;
 import io.fizeau.bench.selftest.TableAnswers.ResultsTable;
+import io.fizeau.bench.selftest.correction.ValidationCase;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Direction;
 import io.fizeau.transports.link.impair.Impairment;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** All experiments. Stateless. */
@@ -36,11 +38,21 @@ public final class Experiments {
                             new UnreachableRate(),
                             new SlowGenerator(),
                             new TooManySpinners(),
+                            new StallCorrectionExperiment(ValidationCase.select(List.of())),
                             new Gilbert()),
                     BadLink.all().stream())
             .toList();
 
     private Experiments() {}
+
+    /**
+     * Returns the validation of stall correction for the cases whose name contains a match of any pattern.
+     *
+     * @throws TransportException if a pattern matches no case.
+     */
+    public static Experiment stallCorrection(final List<Pattern> cases) {
+        return new StallCorrectionExperiment(ValidationCase.select(cases));
+    }
 
     /**
      * Some of them.
