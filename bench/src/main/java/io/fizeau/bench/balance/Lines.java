@@ -1,6 +1,8 @@
 package io.fizeau.bench.balance;
 
+import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.message.HeaderScrambler;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
@@ -13,7 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * One end of the connections to several servers, and the messages that wait for them. Messages may be added by any thread, because some
  * transports have threads of their own; one thread sends them.
  *
- * <p>A message has the number of a copy, two times, and the kind, little-endian. The rest is zeros. The times of a request are its service
+ * <p>A message has the number of a copy, two times, and the kind, little-endian and whitened by {@link HeaderScrambler}.
+ * The rest is random. The times of a request are its service
  * time and 0; those of an answer are when the request arrived and when it was done.
  */
 final class Lines {
@@ -39,6 +42,7 @@ final class Lines {
     private static final int MOST_WAITING = 1 << 18;
 
     private final AtomicReferenceArray<Connection> connections;
+    private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final long[] copies = new long[MOST_WAITING];
     private final long[] timesNs = new long[MOST_WAITING];
@@ -50,23 +54,29 @@ final class Lines {
 
     Lines(final int servers, final int messageBytes) {
         this.connections = new AtomicReferenceArray<>(servers);
-        this.message = new UnsafeBuffer(new byte[messageBytes]);
+        this.randomMessage = new RandomMessage(messageBytes, LEAST_BYTES);
+        this.message = randomMessage.buffer();
     }
 
     static byte kind(final DirectBuffer buffer, final int offset) {
-        return buffer.getByte(offset + KIND_OFFSET);
+        return (byte) (buffer.getByte(offset + KIND_OFFSET) ^ mask(buffer, offset, KIND_OFFSET));
     }
 
     static long copy(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN);
+        return HeaderScrambler.counter(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN));
     }
 
     static long timeNs(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + TIME_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return buffer.getLong(offset + TIME_OFFSET, ByteOrder.LITTLE_ENDIAN) ^ mask(buffer, offset, TIME_OFFSET);
     }
 
     static long secondTimeNs(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + SECOND_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return buffer.getLong(offset + SECOND_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                ^ mask(buffer, offset, SECOND_TIME_OFFSET);
+    }
+
+    private static long mask(final DirectBuffer buffer, final int offset, final int wordOffset) {
+        return HeaderScrambler.mask(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN), wordOffset);
     }
 
     void bind(final int server, final Connection connection) {
@@ -118,13 +128,17 @@ final class Lines {
             final int at = (int) sent & MOST_WAITING - 1;
             final Connection connection = connections.get(servers[at]);
             if (connection.state() != ConnectionState.CLOSED) {
-                message.putLong(0, copies[at], ByteOrder.LITTLE_ENDIAN);
-                message.putLong(TIME_OFFSET, timesNs[at], ByteOrder.LITTLE_ENDIAN);
-                message.putLong(SECOND_TIME_OFFSET, secondTimesNs[at], ByteOrder.LITTLE_ENDIAN);
-                message.putByte(KIND_OFFSET, kinds[at]);
+                message.putLong(0, HeaderScrambler.key(copies[at]), ByteOrder.LITTLE_ENDIAN);
+                message.putLong(TIME_OFFSET, timesNs[at] ^ mask(message, 0, TIME_OFFSET), ByteOrder.LITTLE_ENDIAN);
+                message.putLong(
+                        SECOND_TIME_OFFSET,
+                        secondTimesNs[at] ^ mask(message, 0, SECOND_TIME_OFFSET),
+                        ByteOrder.LITTLE_ENDIAN);
+                message.putByte(KIND_OFFSET, (byte) (kinds[at] ^ mask(message, 0, KIND_OFFSET)));
                 if (connection.send(message, 0, message.capacity()) == SendStatus.BACK_PRESSURED) {
                     break;
                 }
+                randomMessage.refresh();
             }
             sent++;
         }

@@ -17,7 +17,6 @@ import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,7 +37,7 @@ public final class ClosedLoop implements AutoCloseable {
     private static final VarHandle ANSWERED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "answered", VarHandle.class, ClosedLoop.class, long.class);
 
-    /** What messages carry behind their header, instead of the same bytes each time. */
+    /** What messages carry behind their header, instead of random bytes. */
     public interface Payload {
         /** Writes it into the message that is about to be sent. By the loop's thread. */
         void write(MutableDirectBuffer message, int offset);
@@ -47,6 +46,7 @@ public final class ClosedLoop implements AutoCloseable {
         void read(DirectBuffer answer, int offset);
     }
 
+    private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final MessageContent sentContent = new MessageContent();
     private final ControlChannel link;
@@ -79,7 +79,8 @@ public final class ClosedLoop implements AutoCloseable {
      */
     public ClosedLoop(final ClientEnd end) {
         this.messageBytes = end.settings().messageBytes();
-        this.message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
+        this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
+        this.message = randomMessage.buffer();
         this.run = end.run();
         final Answers answers = new Answers(end);
         answers.connect(Delivering.LOOP);
@@ -106,7 +107,7 @@ public final class ClosedLoop implements AutoCloseable {
         link.begin(Role.ECHO, check, run, phase, 0);
     }
 
-    /** Has the messages from now on carry something; null for the same bytes each time. To be called when none is under way. */
+    /** Has the messages from now on carry something; null for random bytes. To be called when none is under way. */
     public void carry(final @Nullable Payload carried) {
         payload = carried;
     }
@@ -125,6 +126,9 @@ public final class ClosedLoop implements AutoCloseable {
             carried.write(message, BenchmarkFrame.HEADER_BYTES);
         }
         send(sequence);
+        if (carried == null) {
+            randomMessage.refresh();
+        }
         await(sequence);
         return sequence;
     }

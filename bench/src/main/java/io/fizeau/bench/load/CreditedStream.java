@@ -17,7 +17,6 @@ import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -46,7 +45,7 @@ public final class CreditedStream implements AutoCloseable {
     private static final VarHandle ACKNOWLEDGED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "acknowledged", VarHandle.class, CreditedStream.class, long.class);
 
-    private UnsafeBuffer[] messages; // as many as a power of two
+    private MessageRing ring; // replaced by the stream's thread between phases
     private final MessageContent content = new MessageContent();
     private final ControlChannel link;
     private final Connection connection;
@@ -85,7 +84,7 @@ public final class CreditedStream implements AutoCloseable {
      */
     public CreditedStream(final ClientEnd end) {
         this.messageBytes = end.settings().messageBytes();
-        this.messages = new UnsafeBuffer[] {new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes))};
+        this.ring = MessageRing.random(messageBytes);
         this.run = end.run();
         this.maxWindow = Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
         this.window = maxWindow;
@@ -121,18 +120,12 @@ public final class CreditedStream implements AutoCloseable {
     }
 
     /**
-     * Sends other content, from the next phase on. Until then it is zeros.
+     * Sends other content, from the next phase on. Until then it is random.
      *
      * @param contents each for a message, in turn: as many as a power of two. The header of a message takes the place of the first bytes.
      */
     public void carry(final List<byte[]> contents) {
-        messages = contents.stream()
-                .map(content -> {
-                    final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
-                    message.putBytes(0, content, 0, messageBytes);
-                    return message;
-                })
-                .toArray(UnsafeBuffer[]::new);
+        ring = MessageRing.of(contents, messageBytes);
     }
 
     private static int burst(final int window) {
@@ -155,9 +148,6 @@ public final class CreditedStream implements AutoCloseable {
         next = 0;
         ACKNOWLEDGED.setRelease(this, 0L);
         link.begin(Role.SINK, check, run, phase, creditEvery);
-        for (final UnsafeBuffer message : messages) {
-            BenchmarkFrame.writeHeader(message, 0, run, phase, 0, 0, messageBytes);
-        }
         begunNs = System.nanoTime();
         askedNs = begunNs;
         askedRequest = 0;
@@ -238,22 +228,19 @@ public final class CreditedStream implements AutoCloseable {
         connection.close();
     }
 
-    /** The hot loop: no clock, no shared write, one field of the message changes. */
+    /** The hot loop: no clock, no shared write, only the header is written. */
     private SendStatus send(final long limit) {
         if (isContentFilled) {
             return sendFilled(limit);
         }
-        final UnsafeBuffer[] contents = messages;
-        final int mask = contents.length - 1;
-        UnsafeBuffer message = contents[0]; // mostly the only one, which needs no look-up
+        final MessageRing slots = ring;
+        final UnsafeBuffer buffer = slots.buffer();
         SendStatus status = SendStatus.ACCEPTED;
         long sequence = nextSequence;
         while (sequence < limit) {
-            if (mask > 0) {
-                message = contents[(int) sequence & mask];
-            }
-            BenchmarkFrame.writeSequence(message, 0, sequence);
-            status = connection.send(message, 0, messageBytes);
+            final int offset = slots.offset(sequence);
+            BenchmarkFrame.writeHeader(buffer, offset, run, phase, sequence, 0, messageBytes);
+            status = connection.send(buffer, offset, messageBytes);
             if (status != SendStatus.ACCEPTED) {
                 break;
             }
@@ -264,7 +251,7 @@ public final class CreditedStream implements AutoCloseable {
     }
 
     private SendStatus sendFilled(final long limit) {
-        final UnsafeBuffer message = messages[0];
+        final UnsafeBuffer message = ring.buffer();
         while (nextSequence < limit) {
             BenchmarkFrame.writeHeader(message, 0, run, phase, nextSequence, 0, messageBytes);
             content.fill(message, 0);

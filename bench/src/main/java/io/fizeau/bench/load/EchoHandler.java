@@ -10,7 +10,6 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -216,7 +215,7 @@ public final class EchoHandler implements ConnectionHandler {
 
         boolean isExpected(final DirectBuffer buffer, final int offset, final int length) {
             return length == messageBytes
-                    && buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN) == runAndPhase
+                    && BenchmarkFrame.runAndPhase(buffer, offset) == runAndPhase
                     && BenchmarkFrame.messageBytes(buffer, offset) == length;
         }
 
@@ -330,7 +329,7 @@ public final class EchoHandler implements ConnectionHandler {
             phase = meantPhase;
             // As the header has it in its first eight bytes, so that one comparison serves both.
             BenchmarkFrame.writeHeader(answer, 0, run, phase, 0, 0, 0);
-            runAndPhase = answer.getLong(0, ByteOrder.LITTLE_ENDIAN);
+            runAndPhase = BenchmarkFrame.runAndPhase(answer, 0);
             messageBytes = ControlFrame.messageBytes(buffer, offset);
             final int role = ControlFrame.role(buffer, offset);
             isSink = (role & SINK_BIT) != 0;

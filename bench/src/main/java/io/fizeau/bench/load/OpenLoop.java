@@ -12,7 +12,6 @@ import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -44,6 +43,7 @@ public final class OpenLoop implements AutoCloseable {
     private final ClientEnd end;
     private final LoadSettings settings;
     private final OpenLoopSettings open;
+    private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final MessageContent content = new MessageContent();
     private final PacedSender sender;
@@ -76,7 +76,8 @@ public final class OpenLoop implements AutoCloseable {
         this.end = end;
         this.settings = end.settings();
         this.open = open;
-        this.message = new UnsafeBuffer(ByteBuffer.allocateDirect(settings.messageBytes()));
+        this.randomMessage = new RandomMessage(settings.messageBytes(), BenchmarkFrame.HEADER_BYTES);
+        this.message = randomMessage.buffer();
         this.sender = new PacedSender(
                 open.arrivals().newSchedule(), open.arrivals().ratePerSecond(), open.deadlineNs(), this::nowNs, outlet);
         try {
@@ -368,6 +369,11 @@ public final class OpenLoop implements AutoCloseable {
                 content.fill(message, 0);
             }
             return lane.connection().send(message, 0, settings.messageBytes());
+        }
+
+        @Override
+        public void prepareNext() {
+            randomMessage.refresh();
         }
 
         @Override

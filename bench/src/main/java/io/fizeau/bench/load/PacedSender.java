@@ -230,6 +230,7 @@ public final class PacedSender {
         startedNs = nowNs;
         handedOverNs = doneNs;
         nextSequence = sequence + 1;
+        outlet.prepareNext();
         return sequence;
     }
 
@@ -245,6 +246,9 @@ public final class PacedSender {
          * @return what became of it; anything but {@link SendStatus#ACCEPTED} means that nothing was taken.
          */
         SendStatus offer(long sequence, long dueNs);
+
+        /** Prepares the next message. Called after an accepted send has been timed. */
+        default void prepareNext() {}
 
         /**
          * What there is to do after a message was not taken, before it is offered again.

@@ -161,7 +161,8 @@ class ClosedLoopTest {
             if (!ControlFrame.isControl(buffer, offset, length)) {
                 final long sequence = BenchmarkFrame.sequence(buffer, offset);
                 copy.putBytes(0, buffer, offset, length);
-                BenchmarkFrame.writeSequence(copy, 0, sequence - 1);
+                BenchmarkFrame.writeHeader(
+                        copy, 0, BenchmarkFrame.run(copy, 0), BenchmarkFrame.phase(copy, 0), sequence - 1, 0, length);
                 connection.send(copy, 0, length);
                 answered = sequence;
             }

@@ -18,7 +18,8 @@ import org.agrona.MutableDirectBuffer;
  *      32      -  content
  * }</pre>
  *
- * All fields are little-endian. {@link MessageContent} fills the content and the checksum, and verifies them.
+ * The header consists of four little-endian words, whitened by {@link HeaderScrambler} with the sequence as the counter.
+ * {@link MessageContent} fills the content and the checksum, and verifies them.
  *
  * <p>Stateless: every method takes the buffer and the offset, so any thread may use it. The accessors check no bounds beyond
  * what Agrona does: compare a message's length with {@link #HEADER_BYTES} before reading what somebody else wrote.
@@ -30,7 +31,7 @@ public final class BenchmarkFrame {
     static final int CHECKSUM_OFFSET = 28;
 
     private static final int RUN_OFFSET = 0;
-    private static final int PHASE_OFFSET = 4;
+
     private static final int SEQUENCE_OFFSET = 8;
     private static final int INTENDED_OFFSET = 16;
     private static final int LENGTH_OFFSET = 24;
@@ -53,22 +54,20 @@ public final class BenchmarkFrame {
             final long sequence,
             final long intendedNs,
             final int messageBytes) {
-        buffer.putInt(offset + RUN_OFFSET, run, ByteOrder.LITTLE_ENDIAN);
-        buffer.putInt(offset + PHASE_OFFSET, phase, ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(offset + SEQUENCE_OFFSET, sequence, ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(offset + INTENDED_OFFSET, intendedNs, ByteOrder.LITTLE_ENDIAN);
-        buffer.putInt(offset + LENGTH_OFFSET, messageBytes, ByteOrder.LITTLE_ENDIAN);
-        buffer.putInt(offset + CHECKSUM_OFFSET, 0, ByteOrder.LITTLE_ENDIAN);
+        final long key = HeaderScrambler.key(sequence);
+        putWord(buffer, offset, RUN_OFFSET, key, pack(run, phase));
+        buffer.putLong(offset + SEQUENCE_OFFSET, key, ByteOrder.LITTLE_ENDIAN);
+        putWord(buffer, offset, INTENDED_OFFSET, key, intendedNs);
+        putWord(buffer, offset, LENGTH_OFFSET, key, pack(messageBytes, 0));
     }
 
-    /**
-     * Writes the sequence alone, where the rest of the header stays as it was.
-     *
-     * @param buffer where to.
-     * @param offset where the message starts.
-     */
-    public static void writeSequence(final MutableDirectBuffer buffer, final int offset, final long sequence) {
-        buffer.putLong(offset + SEQUENCE_OFFSET, sequence, ByteOrder.LITTLE_ENDIAN);
+    static void writeChecksum(final MutableDirectBuffer buffer, final int offset, final int checksum) {
+        putWord(buffer, offset, LENGTH_OFFSET, key(buffer, offset), pack(messageBytes(buffer, offset), checksum));
+    }
+
+    /** Returns the run in the low half and the phase in the high half, so that one comparison checks both. */
+    public static long runAndPhase(final DirectBuffer buffer, final int offset) {
+        return word(buffer, offset, RUN_OFFSET);
     }
 
     /**
@@ -78,7 +77,7 @@ public final class BenchmarkFrame {
      * @return the field.
      */
     public static int run(final DirectBuffer buffer, final int offset) {
-        return buffer.getInt(offset + RUN_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return (int) runAndPhase(buffer, offset);
     }
 
     /**
@@ -88,7 +87,7 @@ public final class BenchmarkFrame {
      * @return the field.
      */
     public static int phase(final DirectBuffer buffer, final int offset) {
-        return buffer.getInt(offset + PHASE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return (int) (runAndPhase(buffer, offset) >>> Integer.SIZE);
     }
 
     /**
@@ -98,7 +97,7 @@ public final class BenchmarkFrame {
      * @return the field.
      */
     public static long sequence(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return HeaderScrambler.counter(key(buffer, offset));
     }
 
     /**
@@ -108,7 +107,7 @@ public final class BenchmarkFrame {
      * @return nanoseconds of the sender's clock.
      */
     public static long intendedNs(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + INTENDED_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return word(buffer, offset, INTENDED_OFFSET);
     }
 
     /**
@@ -118,7 +117,7 @@ public final class BenchmarkFrame {
      * @return bytes, header included.
      */
     public static int messageBytes(final DirectBuffer buffer, final int offset) {
-        return buffer.getInt(offset + LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return (int) word(buffer, offset, LENGTH_OFFSET);
     }
 
     /**
@@ -128,6 +127,28 @@ public final class BenchmarkFrame {
      * @return the field, 0 where none was computed.
      */
     public static int checksum(final DirectBuffer buffer, final int offset) {
-        return buffer.getInt(offset + CHECKSUM_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return (int) (word(buffer, offset, LENGTH_OFFSET) >>> Integer.SIZE);
+    }
+
+    private static long pack(final int low, final int high) {
+        return Integer.toUnsignedLong(low) | ((long) high << Integer.SIZE);
+    }
+
+    private static long key(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static long word(final DirectBuffer buffer, final int offset, final int wordOffset) {
+        return buffer.getLong(offset + wordOffset, ByteOrder.LITTLE_ENDIAN)
+                ^ HeaderScrambler.mask(key(buffer, offset), wordOffset);
+    }
+
+    private static void putWord(
+            final MutableDirectBuffer buffer,
+            final int offset,
+            final int wordOffset,
+            final long key,
+            final long value) {
+        buffer.putLong(offset + wordOffset, value ^ HeaderScrambler.mask(key, wordOffset), ByteOrder.LITTLE_ENDIAN);
     }
 }

@@ -1,7 +1,6 @@
 package io.fizeau.core.message;
 
 import io.fizeau.core.random.SplitMix64;
-import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -30,10 +29,7 @@ public final class MessageContent {
         for (int i = BenchmarkFrame.HEADER_BYTES; i < messageBytes; i++) {
             buffer.putByte(offset + i, expectedByte(seed, i));
         }
-        buffer.putInt(
-                offset + BenchmarkFrame.CHECKSUM_OFFSET,
-                checksum(buffer, offset, messageBytes),
-                ByteOrder.LITTLE_ENDIAN);
+        BenchmarkFrame.writeChecksum(buffer, offset, checksum(buffer, offset, messageBytes));
     }
 
     /**

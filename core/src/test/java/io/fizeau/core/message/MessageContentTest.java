@@ -2,6 +2,7 @@ package io.fizeau.core.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HexFormat;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -28,16 +29,13 @@ final class MessageContentTest {
     }
 
     @Test
-    void shouldWriteTheFrameInLittleEndianOrder() {
+    void shouldKeepTheWireFormatOfTheHeader() {
         final byte[] bytes = new byte[BenchmarkFrame.HEADER_BYTES];
 
         BenchmarkFrame.writeHeader(new UnsafeBuffer(bytes), 0, 1, 2, 3, 4, 5);
 
-        assertThat(bytes[0]).isEqualTo((byte) 1);
-        assertThat(bytes[4]).isEqualTo((byte) 2);
-        assertThat(bytes[8]).isEqualTo((byte) 3);
-        assertThat(bytes[16]).isEqualTo((byte) 4);
-        assertThat(bytes[24]).isEqualTo((byte) 5);
+        assertThat(HexFormat.of().formatHex(bytes))
+                .isEqualTo("b2e36f2df9c71cbca7aa67fdb5d7e5fe175a6cdb60c7b53f46956ab213478201");
     }
 
     @ParameterizedTest

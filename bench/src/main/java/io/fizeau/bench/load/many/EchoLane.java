@@ -3,6 +3,7 @@ package io.fizeau.bench.load.many;
 import io.fizeau.bench.load.ClientEnd;
 import io.fizeau.bench.load.Lane;
 import io.fizeau.bench.load.LoadSettings.Check;
+import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.bench.load.many.EchoShare.EchoRecord;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class EchoLane extends Lane {
     private final EchoGate gate;
     private final EchoRecord record;
+    private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final @Nullable ReentrantLock lock;
     private long sequence; // with the next two by the thread that sends
@@ -37,11 +39,12 @@ final class EchoLane extends Lane {
      * @param record takes what comes back.
      * @param shared the buffer it sends from if one thread serves all connections of that buffer; else null.
      */
-    EchoLane(final ClientEnd end, final EchoGate gate, final EchoRecord record, final @Nullable UnsafeBuffer shared) {
+    EchoLane(final ClientEnd end, final EchoGate gate, final EchoRecord record, final @Nullable RandomMessage shared) {
         super(end);
         this.gate = gate;
         this.record = record;
-        this.message = shared == null ? new UnsafeBuffer(new byte[messageBytes]) : shared;
+        this.randomMessage = shared == null ? new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES) : shared;
+        this.message = randomMessage.buffer();
         this.lock = shared == null ? new ReentrantLock() : null;
     }
 
@@ -119,7 +122,11 @@ final class EchoLane extends Lane {
         if (gate.isContentChecked) {
             new MessageContent().fill(message, 0);
         }
-        return connection().send(message, 0, messageBytes);
+        final SendStatus status = connection().send(message, 0, messageBytes);
+        if (status == SendStatus.ACCEPTED) {
+            randomMessage.refresh();
+        }
+        return status;
     }
 
     /** Which phase is on, and whether answered connections go on. Opened and closed by the loop's thread, read by those that deliver. */

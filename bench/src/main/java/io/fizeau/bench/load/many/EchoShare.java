@@ -5,18 +5,18 @@ import io.fizeau.bench.load.ControlChannel;
 import io.fizeau.bench.load.ControlChannel.Delivering;
 import io.fizeau.bench.load.EchoHandler.Role;
 import io.fizeau.bench.load.LoadSettings.Check;
+import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.bench.load.RoundTripRecorder;
 import io.fizeau.bench.load.many.EchoLane.EchoGate;
 import io.fizeau.core.latency.LatencyDistribution;
+import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.transport.Guarantee;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of one client thread, and the node they are of. Used by that thread, but for the counters. */
@@ -32,7 +32,7 @@ final class EchoShare {
     private final EchoGate gate;
     final List<EchoRecord> records = new ArrayList<>();
     private final List<EchoLane> lanes = new ArrayList<>();
-    private final @Nullable UnsafeBuffer message;
+    private final @Nullable RandomMessage message;
     private long polls; // with the next one read by another thread after this one's phase has ended
     private long usefulPolls;
 
@@ -44,9 +44,8 @@ final class EchoShare {
         for (int i = 0; i < (end.isOwn() ? several : 1); i++) {
             records.add(new EchoRecord(end.isOwn() ? several : 1));
         }
-        this.message = end.isOwn()
-                ? null
-                : new UnsafeBuffer(ByteBuffer.allocateDirect(end.settings().messageBytes()));
+        this.message =
+                end.isOwn() ? null : new RandomMessage(end.settings().messageBytes(), BenchmarkFrame.HEADER_BYTES);
     }
 
     /** How many answers of the phase have come. */

@@ -7,6 +7,7 @@ import io.fizeau.bench.load.EchoHandler.Role;
 import io.fizeau.bench.load.Lane;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.PhaseReport.PhaseCounts;
+import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.bench.load.RoundTripRecorder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.latency.LatencyDistribution;
@@ -18,7 +19,6 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -38,6 +38,7 @@ public final class FanOut implements AutoCloseable {
     private final ClientEnd end;
     private final FanOutTally tally;
     private final List<FanOutLane> lanes = new ArrayList<>();
+    private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final MessageContent content = new MessageContent();
     private final int messageBytes;
@@ -61,7 +62,8 @@ public final class FanOut implements AutoCloseable {
         this.end = end;
         this.tally = new FanOutTally(receivers);
         this.messageBytes = end.settings().messageBytes();
-        this.message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
+        this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
+        this.message = randomMessage.buffer();
         try {
             for (int i = 0; i < receivers; i++) {
                 final FanOutLane lane = new FanOutLane(end, tally);
@@ -111,6 +113,7 @@ public final class FanOut implements AutoCloseable {
             first().onNotAccepted(status, sequence);
             status = first().connection().send(message, 0, messageBytes);
         }
+        randomMessage.refresh();
         while (!tally.isComplete) {
             if (end.isOwn() || end.node().poll(POLL_LIMIT) == 0) {
                 first().idle(sequence + tally.copies());

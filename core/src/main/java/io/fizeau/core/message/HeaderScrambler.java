@@ -1,0 +1,37 @@
+package io.fizeau.core.message;
+
+/**
+ * Reversible whitening of message headers, whose constants and counters would otherwise compress well across messages. A header
+ * stores its counter as a key, and XORs every other 64-bit word with a mask derived from that key. Each operation costs one
+ * multiplication. This is not encryption. Stateless and thread-safe.
+ */
+public final class HeaderScrambler {
+    private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
+    /** The inverse of {@link #MULTIPLIER} modulo 2^64. */
+    private static final long INVERSE = 0xf1de83e19937733dL;
+
+    /** Prevents a key of 0, which would mask nothing, for the first message. */
+    private static final long SEED = 0x243f6a8885a308d3L;
+
+    private HeaderScrambler() {}
+
+    /** Returns the key that encodes a counter. The mapping is a bijection. */
+    public static long key(final long counter) {
+        return fold(counter * MULTIPLIER + SEED);
+    }
+
+    /** Returns the counter that a key encodes. */
+    public static long counter(final long key) {
+        return (fold(key) - SEED) * INVERSE;
+    }
+
+    /** Returns the XOR mask of the word that starts at the given byte offset within the header. */
+    public static long mask(final long key, final int wordOffset) {
+        return key * (MULTIPLIER * (2L * wordOffset + 1));
+    }
+
+    /** Mixes the high half into the low half. This function is its own inverse. */
+    private static long fold(final long word) {
+        return word ^ (word >>> Integer.SIZE);
+    }
+}
