@@ -6,7 +6,6 @@ import io.fizeau.bench.load.ServiceTime;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.CloseReason;
@@ -19,7 +18,6 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -251,16 +249,10 @@ public final class BalancedLoop implements AutoCloseable {
                                 + settings.policy + " has a server with more work than it can do");
             }
         }
-        final List<Thread> carriers = new ArrayList<>(servers.threads());
-        // With servers elsewhere, times of two clocks meet, which only their differences can stand.
-        final boolean isHere = !carriers.isEmpty();
-        carriers.add(Thread.currentThread());
-        final long[] stalls = HostStalls.take(carriers);
-        final long[] known = stalls == null || !isHere ? new long[0] : stalls;
-        latenessNs = servers.latenessNs(known);
+        latenessNs = servers.latenessNs();
         final double wholeNs = (double) (System.nanoTime() - startNs) * settings.slowness.size();
         synchronized (this) {
-            final Outcome outcome = balancer.take(known);
+            final Outcome outcome = balancer.take();
             load = outcome.workNs() / wholeNs;
             return outcome;
         }
@@ -291,12 +283,12 @@ public final class BalancedLoop implements AutoCloseable {
     private final class Sending implements Balancer.Carrier {
         @Override
         public void send(final int server, final long copy, final boolean isTied, final long serviceNs) {
-            lines.add(server, isTied ? Lines.TIED : Lines.REQUEST, copy, serviceNs, 0);
+            lines.add(server, isTied ? Lines.TIED : Lines.REQUEST, copy, serviceNs);
         }
 
         @Override
         public void cancel(final int server, final long copy) {
-            lines.add(server, Lines.CANCEL, copy, 0, 0);
+            lines.add(server, Lines.CANCEL, copy, 0);
         }
 
         @Override
@@ -321,12 +313,8 @@ public final class BalancedLoop implements AutoCloseable {
             final long copy = Lines.copy(buffer, offset);
             synchronized (BalancedLoop.this) {
                 switch (Lines.kind(buffer, offset)) {
-                    case Lines.ANSWER ->
-                        balancer.onAnswer(
-                                copy,
-                                Lines.timeNs(buffer, offset),
-                                Lines.secondTimeNs(buffer, offset),
-                                System.nanoTime());
+                    case Lines.ANSWER -> balancer.onAnswer(copy, System.nanoTime());
+
                     case Lines.BEGUN -> balancer.onBegun(copy);
                     case Lines.CANCELLED -> balancer.onCancelled(copy);
                     default -> throw new IllegalStateException("a server sends no such message");

@@ -2,9 +2,7 @@ package io.fizeau.bench.balance;
 
 import io.fizeau.bench.balance.BalancingPolicy.Chooser;
 import io.fizeau.bench.balance.BalancingPolicy.Servers;
-import io.fizeau.bench.load.StalledTime;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.latency.LatencyRecorder;
 import java.util.Arrays;
 import java.util.List;
@@ -35,14 +33,6 @@ final class Balancer {
     /** With this many requests open, the servers can never catch up. */
     private static final int MOST_OPEN = 1 << 17;
 
-    /** On their way, in ns. Shorter stalls do not matter beside service times. */
-    private static final long LATE_NS = 2 * HostStalls.THRESHOLD_NS;
-
-    /** When a request was due, arrived, was done, and was answered. */
-    private static final int LATE_TIMES = 4;
-
-    private static final int MOST_LATE = LATE_TIMES << 18;
-
     private static final int MASK = MOST_OPEN - 1;
     private static final int NOBODY = -1;
 
@@ -68,9 +58,6 @@ final class Balancer {
     private final long[] expectedNs = new long[MOST_OPEN];
     private long next;
     private long nextCopied;
-
-    private final long[] late = new long[MOST_LATE];
-    private int lates;
 
     private final long[] busyUntilNs; // what the servers should be
     private double expectedSumNs;
@@ -216,33 +203,20 @@ final class Balancer {
      * A server has answered.
      *
      * @param copy what was answered.
-     * @param arrivedNs when the request had arrived there.
-     * @param doneNs when it was done.
      * @param nowNs the time.
      */
-    void onAnswer(final long copy, final long arrivedNs, final long doneNs, final long nowNs) {
+    void onAnswer(final long copy, final long nowNs) {
         final int at = (int) (copy >> 1) & MASK;
         if (!release(copy)) {
             return; // of a server that was taken for dead
         }
         if (!isAnswered[at]) {
             isAnswered[at] = true;
-            record(duesNs[at], arrivedNs, doneNs, nowNs);
+            latencies.recordAmong(duesNs[at], nowNs);
             expectedSumNs += (double) expectedNs[at] - duesNs[at];
             clients.get(owners[at]).onAnswer(nowNs - sentNs[at]);
             carrier.onAnswered(copy >> 1);
         }
-    }
-
-    private void record(final long dueNs, final long arrivedNs, final long doneNs, final long nowNs) {
-        if (arrivedNs - dueNs + nowNs - doneNs < LATE_NS || lates == late.length) {
-            latencies.recordAmong(dueNs, nowNs);
-            return;
-        }
-        late[lates++] = dueNs;
-        late[lates++] = arrivedNs;
-        late[lates++] = doneNs;
-        late[lates++] = nowNs;
     }
 
     private boolean release(final long copy) {
@@ -288,19 +262,8 @@ final class Balancer {
         return Arrays.stream(open).flatMapToInt(Arrays::stream).anyMatch(count -> count > 0);
     }
 
-    /**
-     * {@return what became of the requests since the last call}
-     *
-     * @param stalls of the host. In these, requests and answers were late on their way, which does not count.
-     */
-    Outcome take(final long[] stalls) {
-        final StalledTime stalled = new StalledTime(stalls);
-        for (int i = 0; i < lates; i += LATE_TIMES) {
-            final long onItsWayNs =
-                    stalled.net(late[i], late[i + 1]) + stalled.net(late[i + 2], late[i + LATE_TIMES - 1]);
-            latencies.recordAmong(late[i], late[i] + onItsWayNs + late[i + 2] - late[i + 1]);
-        }
-        lates = 0;
+    /** Returns the outcomes and raw latencies of the requests since the previous call. */
+    Outcome take() {
         final double expectedNs = isExpected ? expectedSumNs / requests : Double.NaN;
         final Outcome outcome = new Outcome(latencies.take(), requests, copies, moved, lost, workNs, expectedNs);
         isExpected = true;

@@ -63,9 +63,8 @@ final class Ends {
     void onOpen(final Connection connection) {
         if (isPolledPerConnection) {
             threads.newThread(() -> {
-                        final IdleStrategy idle = Idle.woken();
                         while (connection.state() != ConnectionState.CLOSED) {
-                            idle.idle(connection.poll(POLL_LIMIT));
+                            connection.poll(POLL_LIMIT);
                         }
                     })
                     .start();

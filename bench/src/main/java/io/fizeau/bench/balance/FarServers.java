@@ -3,7 +3,6 @@ package io.fizeau.bench.balance;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.NodeContext;
@@ -103,12 +102,7 @@ public final class FarServers implements Servers {
     }
 
     @Override
-    public List<Thread> threads() {
-        return List.of();
-    }
-
-    @Override
-    public double latenessNs(final long[] stalls) {
+    public double latenessNs() {
         return groups.stream()
                 .mapToDouble(group -> {
                     group.tell(LATE);
@@ -136,7 +130,6 @@ public final class FarServers implements Servers {
     public static void main(final String[] args) throws IOException {
         final PrintStream out = System.out;
         System.setOut(System.err);
-        HostStalls.start();
         final ConfiguredTransport transport = Transports.installed().resolve(args[0]);
         final List<Double> slowness =
                 Stream.of(args).skip(3).map(Double::valueOf).toList();
@@ -153,8 +146,7 @@ public final class FarServers implements Servers {
                 if (line.startsWith(KILL)) {
                     servers.kill(Integer.parseInt(line.substring(KILL.length())));
                 } else if (line.equals(LATE)) {
-                    final long[] stalls = HostStalls.take(servers.threads());
-                    out.println(LATE + servers.latenessNs(stalls == null ? new long[0] : stalls));
+                    out.println(LATE + servers.latenessNs());
                 }
             }
         }

@@ -15,9 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * One end of the connections to several servers, and the messages that wait for them. Messages may be added by any thread, because some
  * transports have threads of their own; one thread sends them.
  *
- * <p>A message has the number of a copy, two times, and the kind, little-endian and whitened by {@link HeaderScrambler}.
- * The rest is random. The times of a request are its service
- * time and 0; those of an answer are when the request arrived and when it was done.
+ * <p>A message has the number of a copy, the service time, and the kind, little-endian and whitened by {@link HeaderScrambler}.
+ * The rest is random.
  */
 final class Lines {
     /** To a server: work on this. */
@@ -34,11 +33,10 @@ final class Lines {
     static final byte CANCELLED = 5;
 
     /** The shortest message. */
-    static final int LEAST_BYTES = 3 * Long.BYTES + 1;
+    static final int LEAST_BYTES = 2 * Long.BYTES + 1;
 
     private static final int TIME_OFFSET = Long.BYTES;
-    private static final int SECOND_TIME_OFFSET = 2 * Long.BYTES;
-    private static final int KIND_OFFSET = 3 * Long.BYTES;
+    private static final int KIND_OFFSET = 2 * Long.BYTES;
     private static final int MOST_WAITING = 1 << 18;
 
     private final AtomicReferenceArray<Connection> connections;
@@ -46,7 +44,6 @@ final class Lines {
     private final UnsafeBuffer message;
     private final long[] copies = new long[MOST_WAITING];
     private final long[] timesNs = new long[MOST_WAITING];
-    private final long[] secondTimesNs = new long[MOST_WAITING];
     private final short[] servers = new short[MOST_WAITING];
     private final byte[] kinds = new byte[MOST_WAITING];
     private long added; // under this
@@ -70,10 +67,6 @@ final class Lines {
         return buffer.getLong(offset + TIME_OFFSET, ByteOrder.LITTLE_ENDIAN) ^ mask(buffer, offset, TIME_OFFSET);
     }
 
-    static long secondTimeNs(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + SECOND_TIME_OFFSET, ByteOrder.LITTLE_ENDIAN)
-                ^ mask(buffer, offset, SECOND_TIME_OFFSET);
-    }
 
     private static long mask(final DirectBuffer buffer, final int offset, final int wordOffset) {
         return HeaderScrambler.mask(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN), wordOffset);
@@ -97,14 +90,12 @@ final class Lines {
         return true;
     }
 
-    synchronized void add(
-            final int server, final byte kind, final long copy, final long timeNs, final long secondTimeNs) {
+    synchronized void add(final int server, final byte kind, final long copy, final long timeNs) {
         final int at = (int) added & MOST_WAITING - 1;
         servers[at] = (short) server;
         kinds[at] = kind;
         copies[at] = copy;
         timesNs[at] = timeNs;
-        secondTimesNs[at] = secondTimeNs;
         added++;
     }
 
@@ -130,10 +121,6 @@ final class Lines {
             if (connection.state() != ConnectionState.CLOSED) {
                 message.putLong(0, HeaderScrambler.key(copies[at]), ByteOrder.LITTLE_ENDIAN);
                 message.putLong(TIME_OFFSET, timesNs[at] ^ mask(message, 0, TIME_OFFSET), ByteOrder.LITTLE_ENDIAN);
-                message.putLong(
-                        SECOND_TIME_OFFSET,
-                        secondTimesNs[at] ^ mask(message, 0, SECOND_TIME_OFFSET),
-                        ByteOrder.LITTLE_ENDIAN);
                 message.putByte(KIND_OFFSET, (byte) (kinds[at] ^ mask(message, 0, KIND_OFFSET)));
                 if (connection.send(message, 0, message.capacity()) == SendStatus.BACK_PRESSURED) {
                     break;

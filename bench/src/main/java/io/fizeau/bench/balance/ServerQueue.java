@@ -15,7 +15,7 @@ final class ServerQueue {
         void onBegun(long copy);
 
         /** A request is done, since a time that has passed. */
-        void onDone(long copy, long arrivedNs, long doneNs);
+        void onDone(long copy, long doneNs);
     }
 
     private static final long NONE = -1;
@@ -79,7 +79,7 @@ final class ServerQueue {
             }
             isBusy = false;
             head++;
-            events.onDone(copies[at] & Long.MAX_VALUE, arrivalsNs[at], doneNs);
+            events.onDone(copies[at] & Long.MAX_VALUE, doneNs);
         }
     }
 

@@ -1,22 +1,16 @@
 package io.fizeau.bench.balance;
 
 import io.fizeau.core.address.Address;
-import java.util.List;
 
 /** Where servers run: on a thread of this process, or on other hosts. */
 interface Servers extends AutoCloseable {
     /** {@return where a server listens} */
     Address address(int server);
 
-    /** {@return the threads of this process that serve} */
-    List<Thread> threads();
-
     /**
      * {@return how much later than due an answer left, in ns, for 99 % of those since the last call}
-     *
-     * @param stalls of the host, which do not count.
      */
-    double latenessNs(long[] stalls);
+    double latenessNs();
 
     /** Lets a server die with all that it has. It takes new connections. */
     void kill(int server);

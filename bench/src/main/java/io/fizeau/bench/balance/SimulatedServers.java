@@ -1,7 +1,7 @@
 package io.fizeau.bench.balance;
 
-import io.fizeau.bench.load.MessageTimes;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -23,8 +23,6 @@ import org.agrona.concurrent.IdleStrategy;
  * of its own. Other threads may call the methods.
  */
 final class SimulatedServers implements Servers {
-    /** In one phase; of more, the first ones tell how late they are. */
-    private static final int MOST_ANSWERS = 1 << 17;
 
     private final Node node;
     private final List<Listener> listeners = new ArrayList<>();
@@ -32,7 +30,7 @@ final class SimulatedServers implements Servers {
     private final Lines lines;
     private final Ends ends;
     private final Thread thread;
-    private final MessageTimes answers = new MessageTimes(); // when they were due and sent; under itself
+    private final LatencyRecorder answers = LatencyRecorder.ofValues(); // schedule lag; guarded by itself
     private final LongArrayList duesNs = new LongArrayList(); // of answers in this turn of the thread; under answers
     private volatile boolean isRunning = true;
 
@@ -52,7 +50,6 @@ final class SimulatedServers implements Servers {
         this.lines = new Lines(slowness.size(), messageBytes);
         this.node = transport.open(context);
         this.ends = new Ends(transport, node, threads, true);
-        answers.reserve(MOST_ANSWERS);
         try {
             for (int i = 0; i < slowness.size(); i++) {
                 final Server server = new Server(i, slowness.get(i));
@@ -74,16 +71,9 @@ final class SimulatedServers implements Servers {
     }
 
     @Override
-    public List<Thread> threads() {
-        return List.of(thread);
-    }
-
-    @Override
-    public double latenessNs(final long[] stalls) {
+    public double latenessNs() {
         synchronized (answers) {
-            final double p99Ns = answers.openLoop(stalls).percentileNs(99);
-            answers.clear();
-            return p99Ns;
+            return (double) answers.take().percentileNs(99);
         }
     }
 
@@ -110,7 +100,7 @@ final class SimulatedServers implements Servers {
         synchronized (answers) {
             if (!duesNs.isEmpty()) {
                 final long sentNs = System.nanoTime();
-                duesNs.forEachOrderedLong(dueNs -> answers.add(dueNs, sentNs));
+                duesNs.forEachOrderedLong(dueNs -> answers.record(sentNs - dueNs));
                 duesNs.clear();
             }
         }
@@ -151,7 +141,7 @@ final class SimulatedServers implements Servers {
                 final long serviceNs = (long) (Lines.timeNs(buffer, offset) * slowness);
                 queue.add(copy, kind == Lines.TIED, serviceNs, System.nanoTime());
             } else if (queue.cancel(copy)) {
-                lines.add(number, Lines.CANCELLED, copy, 0, 0);
+                lines.add(number, Lines.CANCELLED, copy, 0);
             }
             return Delivery.CONSUMED;
         }
@@ -166,12 +156,12 @@ final class SimulatedServers implements Servers {
 
         @Override
         public void onBegun(final long copy) {
-            lines.add(number, Lines.BEGUN, copy, 0, 0);
+            lines.add(number, Lines.BEGUN, copy, 0);
         }
 
         @Override
-        public void onDone(final long copy, final long arrivedNs, final long doneNs) {
-            lines.add(number, Lines.ANSWER, copy, arrivedNs, doneNs);
+        public void onDone(final long copy, final long doneNs) {
+            lines.add(number, Lines.ANSWER, copy, 0);
             synchronized (answers) { // some transports deliver requests on threads of their own
                 duesNs.addLong(doneNs);
             }

@@ -9,7 +9,6 @@ import io.fizeau.bench.settings.BenchmarkJvm;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Idle;
@@ -82,7 +81,7 @@ record LaunchPlan(List<TransportSpec> transports, List<String> addresses) {
     }
 
     private List<String> server(final TransportSpec spec, final List<String> parameters) {
-        require(parameters.size() == 3, "parameter list " + parameters);
+        require(parameters.size() == 2, "parameter list " + parameters);
         final Idle idle = Stream.of(Idle.values())
                 .filter(value -> value.name().equals(parameters.get(0)))
                 .findFirst()
@@ -90,9 +89,6 @@ record LaunchPlan(List<TransportSpec> transports, List<String> addresses) {
         final String serviceTime = parameters.get(1);
         ServiceTime.parse(serviceTime);
         final List<String> arguments = new ArrayList<>(BenchmarkJvm.flags());
-        if (checked(parameters.get(2), "true|false").equals("false")) {
-            arguments.add("-D" + HostStalls.PROPERTY + "=false");
-        }
         arguments.addAll(List.of(ServerMain.class.getName(), spec.text(), bindAddress(SERVER)));
         arguments.addAll(ServerMain.arguments(new ServerSettings(OptionalInt.empty(), CpuSet.of(), idle, serviceTime)));
         return arguments;

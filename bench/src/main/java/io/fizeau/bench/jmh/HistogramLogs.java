@@ -1,9 +1,8 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.load.CensoredLatencies;
 import io.fizeau.bench.runfolder.ForkFiles.AtomicFile;
+import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.latency.SlowestMessages;
-import io.fizeau.results.run.JmhResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,15 +62,9 @@ final class HistogramLogs {
         }
         try {
             Files.createDirectories(directory);
-            final Map<String, Histogram> histograms = new LinkedHashMap<>();
-            figures.distributions().forEach((label, distribution) -> histograms.put(label, distribution.histogram()));
-            final CensoredLatencies undisturbed = figures.undisturbed();
-            if (undisturbed != null) {
-                histograms.put(JmhResult.UNDISTURBED, undisturbed.complete());
-                histograms.put(JmhResult.CENSORED, undisturbed.censored());
-            }
-            for (final Map.Entry<String, Histogram> entry : histograms.entrySet()) {
-                final Histogram interval = entry.getValue().copy();
+            for (final Map.Entry<String, LatencyDistribution> entry :
+                    figures.distributions().entrySet()) {
+                final Histogram interval = entry.getValue().histogram().copy();
                 interval.setStartTimeStamp(startEpochMs);
                 interval.setEndTimeStamp(endEpochMs);
                 final List<Histogram> all = intervals.computeIfAbsent(entry.getKey(), label -> new ArrayList<>());

@@ -1,6 +1,5 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.load.CensoredLatencies;
 import io.fizeau.bench.load.PhaseReport;
 import io.fizeau.bench.load.PhaseReport.LedgerCounts;
 import io.fizeau.core.latency.LatencyDistribution;
@@ -20,15 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param distributions label to latencies, in the order to be shown.
  * @param counts what became of each message; {@link LedgerCounts#NONE} for a closed loop, in which none can be lost.
  * @param slowest the slowest messages.
- * @param undisturbed the latencies without the stalls of the host; null where these are not known.
  * @param figures other rows, such as what a message cost and what the protocol did.
  */
 public record LatencyFigures(
         Map<String, LatencyDistribution> distributions,
         LedgerCounts counts,
         List<SlowestMessages.Slow> slowest,
-        List<Figure> figures,
-        @Nullable CensoredLatencies undisturbed) {
+        List<Figure> figures) {
     /** From when a message was due to its answer. */
     public static final String RESPONSE = "response";
 
@@ -70,7 +67,7 @@ public record LatencyFigures(
     public LatencyFigures with(final List<Figure> more) {
         final List<Figure> all = new ArrayList<>(figures);
         all.addAll(more);
-        return new LatencyFigures(distributions, counts, slowest, all, undisturbed);
+        return new LatencyFigures(distributions, counts, slowest, all);
     }
 
     /**
@@ -85,7 +82,7 @@ public record LatencyFigures(
         }
         final Map<String, LatencyDistribution> all = new LinkedHashMap<>(distributions);
         all.put(label, distribution);
-        return new LatencyFigures(all, counts, slowest, figures, undisturbed);
+        return new LatencyFigures(all, counts, slowest, figures);
     }
 
     /**
@@ -101,7 +98,7 @@ public record LatencyFigures(
         distributions.put(LATENESS, report.generatorLateness());
         distributions.put(SEND, report.sendLag());
         distributions.put(FLIGHT, report.flight());
-        return new LatencyFigures(distributions, report.counts(), report.slowest(), cost, null);
+        return new LatencyFigures(distributions, report.counts(), report.slowest(), cost);
     }
 
     /**
@@ -112,7 +109,7 @@ public record LatencyFigures(
      */
     public static LatencyFigures ofClosed(final LatencyDistribution service, final List<Figure> cost) {
         return new LatencyFigures(
-                service.count() == 0 ? Map.of() : Map.of(SERVICE, service), LedgerCounts.NONE, List.of(), cost, null);
+                service.count() == 0 ? Map.of() : Map.of(SERVICE, service), LedgerCounts.NONE, List.of(), cost);
     }
 
     /**
@@ -121,12 +118,7 @@ public record LatencyFigures(
      * @param cost what it cost.
      */
     public static LatencyFigures ofCost(final List<Figure> cost) {
-        return new LatencyFigures(Map.of(), LedgerCounts.NONE, List.of(), cost, null);
-    }
-
-    /** The same with the latencies on an undisturbed host, if they are known. */
-    public LatencyFigures withUndisturbed(final @Nullable CensoredLatencies latencies) {
-        return new LatencyFigures(distributions, counts, slowest, figures, latencies);
+        return new LatencyFigures(Map.of(), LedgerCounts.NONE, List.of(), cost);
     }
 
     /** Leaves these figures of the iteration that has just ended. */

@@ -1,7 +1,6 @@
 package io.fizeau.bench.jmh;
 
 import io.fizeau.bench.load.PhaseReport.LedgerCounts;
-import io.fizeau.results.run.JmhResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,9 +90,6 @@ public final class LatencyProfiler implements InternalProfiler {
         }
         final List<Result<?>> rows = new ArrayList<>();
         figures.distributions().forEach((label, distribution) -> rows.add(new LatencyResult(label, distribution)));
-        if (figures.undisturbed() != null) {
-            rows.add(new CensoredResult(JmhResult.UNDISTURBED, figures.undisturbed()));
-        }
         addLedger(rows, figures.counts());
         for (final Figure figure : figures.figures()) {
             if (!Double.isNaN(figure.value())) {

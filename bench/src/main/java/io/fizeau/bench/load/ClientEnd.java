@@ -1,6 +1,7 @@
 package io.fizeau.bench.load;
 
 import io.fizeau.bench.load.LoadSettings.PeerWatch;
+import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Driving;
@@ -16,10 +17,29 @@ import io.fizeau.core.transport.Node;
  * @param settings the load's: message length, waiting, patience.
  * @param run a number that tells this load's messages from those of others.
  * @param watch knows whether the far end still runs.
+ * @param stalls the detector of the thread that runs the loop, or {@link StallDetector#DISABLED}.
  */
-public record ClientEnd(Node node, Address address, Driving driving, LoadSettings settings, int run, PeerWatch watch) {
+public record ClientEnd(
+        Node node,
+        Address address,
+        Driving driving,
+        LoadSettings settings,
+        int run,
+        PeerWatch watch,
+        StallDetector stalls) {
     private static final int POLL_LIMIT = 256;
     private static final int CONNECTIONS_PER_NODE_POLL = 64;
+
+    /** Creates an end without stall detection. */
+    public ClientEnd(
+            final Node node,
+            final Address address,
+            final Driving driving,
+            final LoadSettings settings,
+            final int run,
+            final PeerWatch watch) {
+        this(node, address, driving, settings, run, watch, StallDetector.DISABLED);
+    }
 
     /**
      * The same with another node.

@@ -5,9 +5,13 @@ import io.fizeau.bench.load.ControlChannel.Progress;
 import io.fizeau.bench.load.EchoHandler.Role;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.PhaseReport.PhaseCounts;
+import io.fizeau.bench.stall.LatencyBounds;
+import io.fizeau.bench.stall.MessageLog;
+import io.fizeau.bench.stall.StallDetector;
+import io.fizeau.bench.stall.StallWindow;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.latency.LatencyDistribution;
+import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.settings.Driving;
@@ -17,8 +21,7 @@ import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.Collection;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -54,8 +57,9 @@ public final class ClosedLoop implements AutoCloseable {
     private final int messageBytes;
     private final int run;
 
-    private final RoundTripRecorder service = new RoundTripRecorder(1);
-    private final HostStalls stalls = HostStalls.ofThisThread();
+    private final LatencyRecorder service = LatencyRecorder.withEpisodes();
+    private final MessageLog slowMessages = new MessageLog();
+    private final StallDetector stalls;
     private int phases;
     private long nextSequence;
     private long refused;
@@ -82,6 +86,8 @@ public final class ClosedLoop implements AutoCloseable {
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
         this.run = end.run();
+        this.stalls = end.stalls();
+        slowMessages.reserve(stalls.isEnabled() ? MessageLog.MAX_MESSAGES / 2 : 0);
         final Answers answers = new Answers(end);
         answers.connect(Delivering.LOOP);
         this.link = answers.link();
@@ -103,7 +109,7 @@ public final class ClosedLoop implements AutoCloseable {
         stale.set(0);
         ANSWERED.setRelease(this, -1L);
         service.reset();
-        stalls.restart();
+        slowMessages.clear();
         link.begin(Role.ECHO, check, run, phase, 0);
     }
 
@@ -145,12 +151,11 @@ public final class ClosedLoop implements AutoCloseable {
         final long startNs = System.nanoTime();
         final long sequence = roundTrip();
         final long endNs = System.nanoTime();
-        service.record(startNs, endNs);
-        if (link.isBlocking) {
-            stalls.onWoken();
-        } else {
-            stalls.onPass(endNs);
+        service.record(endNs - startNs);
+        if (endNs - startNs > StallDetector.THRESHOLD_NS) {
+            slowMessages.onResponse(slowMessages.onSend(startNs), endNs);
         }
+        stalls.heartbeat(endNs);
         return sequence;
     }
 
@@ -164,9 +169,15 @@ public final class ClosedLoop implements AutoCloseable {
         return service.take();
     }
 
-    /** {@return what has recorded the latencies of the phase} */
-    public Collection<RoundTripRecorder> recorders() {
-        return List.of(service);
+    /**
+     * Returns bounds on the last phase's latency without stalls, or empty if it has no or too many recorded round trips.
+     *
+     * @param raw the result of {@link #takeService()}.
+     */
+    public Optional<LatencyBounds> correct(final LatencyDistribution raw, final StallWindow window) {
+        return raw.count() > 0 && slowMessages.isComplete()
+                ? Optional.of(LatencyBounds.ofClosedLoop(raw, slowMessages, window))
+                : Optional.empty();
     }
 
     /**

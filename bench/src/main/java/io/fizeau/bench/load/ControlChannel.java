@@ -2,6 +2,7 @@ package io.fizeau.bench.load;
 
 import io.fizeau.bench.load.EchoHandler.Role;
 import io.fizeau.bench.load.LoadSettings.Check;
+import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.message.BenchmarkFrame;
@@ -38,8 +39,6 @@ public final class ControlChannel {
 
     private static final int YIELDS_PER_LOOK = 8;
     private static final int POLL_LIMIT = 16;
-    /** The fastest of so many round trips tells the clock of another host well enough. */
-    private static final int CLOCK_READINGS = 8;
 
     private static final VarHandle ANSWERED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "answered", VarHandle.class, ControlChannel.class, long.class);
@@ -52,6 +51,7 @@ public final class ControlChannel {
     final boolean isBlocking;
     private final boolean isPolledWhenRefused;
     private final IdleStrategy idle;
+    private final StallDetector stalls;
     private final int pollsPerLook;
 
     // Written by the loop's thread between phases; the request that goes out after them publishes them.
@@ -64,7 +64,6 @@ public final class ControlChannel {
     long next;
     long wrong;
     private long outOfOrder;
-    private long clockNs;
     private long answered = -1;
 
     // The loop's thread only.
@@ -75,6 +74,7 @@ public final class ControlChannel {
 
     private ControlChannel(final ClientEnd end, final Connection connection, final Delivering delivering) {
         this.end = end;
+        this.stalls = end.stalls();
         this.settings = end.settings();
         this.connection = connection;
         this.isCallerDriven = delivering == Delivering.LOOP && connection.driving() == Driving.CALLER;
@@ -160,9 +160,6 @@ public final class ControlChannel {
         exchange();
         // A new phase counts from 0 again: the same number as a while ago does not mean that nothing came.
         lastProgress = Long.MIN_VALUE;
-        for (int i = 0; end.watch().farClock() != null && i < CLOCK_READINGS; i++) {
-            ask();
-        }
     }
 
     /**
@@ -205,7 +202,6 @@ public final class ControlChannel {
         next = ControlFrame.next(buffer, offset);
         wrong = ControlFrame.wrong(buffer, offset);
         outOfOrder = ControlFrame.outOfOrder(buffer, offset);
-        clockNs = ControlFrame.clockNs(buffer, offset);
         final long answers = BenchmarkFrame.sequence(buffer, offset);
         if (answers > answered) {
             ANSWERED.setRelease(this, answers);
@@ -221,6 +217,7 @@ public final class ControlChannel {
      */
     public void idle(final long progress) {
         idle.idle();
+        stalls.onPoll();
         // A poll that waited has cost more than a look does.
         if (isBlocking || --untilLook <= 0) {
             look(progress);
@@ -277,7 +274,6 @@ public final class ControlChannel {
     private Progress exchange() {
         final long startNs = System.nanoTime();
         long sentNs = startNs - REPEAT_NS;
-        int sent = 0;
         while (answeredRequest() != request) {
             final long nowNs = System.nanoTime();
             if (nowNs - startNs > settings.timeoutNs()) {
@@ -288,7 +284,6 @@ public final class ControlChannel {
                 final SendStatus status = connection.send(control, 0, ControlFrame.BYTES);
                 if (status == SendStatus.ACCEPTED) {
                     sentNs = nowNs;
-                    sent++;
                     connection.flush();
                 } else {
                     onNotAccepted(status, nowNs);
@@ -296,10 +291,6 @@ public final class ControlChannel {
             } else if (!isCallerDriven || connection.poll(POLL_LIMIT) == 0) {
                 idle(nowNs);
             }
-        }
-        final FarClock clock = end.watch().farClock();
-        if (clock != null && sent == 1 && clockNs != 0) {
-            clock.onAnswer(sentNs, clockNs, System.nanoTime());
         }
         return new Progress(arrived, next, wrong, outOfOrder);
     }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.load;
 
 import io.fizeau.bench.load.LoadSettings.Check;
+import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.ControlFrame;
 import io.fizeau.core.message.MessageContent;
@@ -49,6 +50,7 @@ public final class EchoHandler implements ConnectionHandler {
     private final LongAdder messages = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private final LongAdder wrong = new LongAdder();
+    private StallDetector stalls = StallDetector.DISABLED; // written by the only delivering thread
 
     /**
      * A responder for the listeners of one node.
@@ -64,6 +66,11 @@ public final class EchoHandler implements ConnectionHandler {
         this.serviceTime = serviceTime;
         this.isWorking = serviceTime.isSome();
         this.isObeying = isObeying;
+    }
+
+    /** Emits a heartbeat after each echo, because one poll can deliver a long backlog. For the only delivering thread. */
+    public void emitHeartbeats(final StallDetector detector) {
+        stalls = detector;
     }
 
     static int roleBits(final Role role, final Check check) {
@@ -237,7 +244,9 @@ public final class EchoHandler implements ConnectionHandler {
                 next = sequence + 1;
                 arrived++;
             }
-            if (isSink && --untilCredit <= 0) {
+            if (isEcho) {
+                stalls.heartbeat();
+            } else if (isSink && --untilCredit <= 0) {
                 credit();
             }
             return Delivery.CONSUMED;

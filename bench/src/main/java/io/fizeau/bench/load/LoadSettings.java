@@ -6,7 +6,6 @@ import io.fizeau.core.message.ControlFrame;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.Guarantees;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a client's loop is made of.
@@ -39,11 +38,6 @@ public record LoadSettings(int messageBytes, Guarantees guarantees, Idle idle, l
     public interface PeerWatch {
         /** Nothing is known of the far end but what the transport tells. */
         PeerWatch NONE = new PeerWatch() {};
-
-        /** {@return what is to learn the clock of the far end; null if that is the one of this host} */
-        default @Nullable FarClock farClock() {
-            return null;
-        }
 
         /**
          * Whether the far end still runs, as far as can be told. Cheap: asked many times a second.

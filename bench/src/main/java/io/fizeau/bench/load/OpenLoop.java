@@ -6,20 +6,22 @@ import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.OpenLoopLane.PhaseGate;
 import io.fizeau.bench.load.OpenLoopLane.ReceivingThread;
 import io.fizeau.bench.load.PacedSender.Outlet;
+import io.fizeau.bench.stall.LatencyBounds;
+import io.fizeau.bench.stall.StallDetector;
+import io.fizeau.bench.stall.StallWindow;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
@@ -52,7 +54,7 @@ public final class OpenLoop implements AutoCloseable {
     private final List<ReceivingThread> receivers = new ArrayList<>();
     private final Outlet outlet = new Lanes();
     private final PhaseGate gate = new PhaseGate();
-    private final HostStalls stalls = HostStalls.ofThisThread();
+    private final StallDetector stalls;
     private boolean isContentFilled;
     private int phase;
     private long startedNs;
@@ -74,6 +76,7 @@ public final class OpenLoop implements AutoCloseable {
      */
     public OpenLoop(final ClientEnd end, final OpenLoopSettings open, final ThreadFactory threads) {
         this.end = end;
+        this.stalls = end.stalls();
         this.settings = end.settings();
         this.open = open;
         this.randomMessage = new RandomMessage(settings.messageBytes(), BenchmarkFrame.HEADER_BYTES);
@@ -97,9 +100,9 @@ public final class OpenLoop implements AutoCloseable {
     public void reserve(final double seconds) {
         final long messages = (long) Math.ceil(open.arrivals().ratePerSecond() * seconds);
         ledgers.forEach(ledger -> ledger.reserve(messages));
-        if (HostStalls.isRecording()) {
+        if (stalls.isEnabled()) {
             // An iteration may last somewhat longer than planned.
-            ledgers.forEach(ledger -> ledger.times.reserve(2 * messages / ledgers.size() + 1));
+            sender.messageLog.reserve(2 * messages + 1);
         }
     }
 
@@ -134,7 +137,6 @@ public final class OpenLoop implements AutoCloseable {
         for (final OpenLoopLane lane : lanes) {
             lane.link().begin(Role.ECHO, check, end.run(), phase, 0);
         }
-        stalls.restart();
         startedNs = System.nanoTime();
     }
 
@@ -226,34 +228,18 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /**
-     * {@return what the last phase would have shown on a host that stops nobody} Null if there were too many messages to tell. To be called
-     * after {@link #finish()} and before the next phase.
-     *
-     * @param hostStalls of all threads that carry messages, as {@link HostStalls#take} has them.
+     * Returns bounds on the last phase's latency without stalls, or empty if it has no, unsent or too many messages.
+     * Call it after {@link #finish()} and before the next phase.
      */
-    public @Nullable CensoredLatencies undisturbed(final long[] hostStalls) {
-        final List<MessageTimes> times =
-                ledgers.stream().map(ledger -> ledger.times).toList();
-        if (!times.stream().allMatch(MessageTimes::isComplete)) {
-            return null;
-        }
-        final long missing = sender.accepted() + unsent - answered();
-        return CensoredLatencies.of(hostStalls, counted -> {
-                    final CensoredLatencies latencies = MessageTimes.openLoop(
-                            times,
-                            counted,
-                            open.arrivals().ratePerSecond(),
-                            open.arrivals().burst());
-                    latencies.complete().recordValueWithCount(open.deadlineNs(), missing);
-                    latencies.net().recordValueWithCount(open.deadlineNs(), missing);
-                    return latencies;
-                })
-                .during(hostStalls, startedNs, startedNs + tookNs);
+    public Optional<LatencyBounds> correct(final StallWindow window) {
+        return sender.accepted() > 0 && unsent == 0 && sender.messageLog.isComplete()
+                ? Optional.of(LatencyBounds.ofOpenLoop(sender.messageLog, open.deadlineNs(), window))
+                : Optional.empty();
     }
 
     private long nowNs() {
         final long nowNs = System.nanoTime();
-        stalls.onPass(nowNs);
+        stalls.heartbeat(nowNs);
         return nowNs;
     }
 

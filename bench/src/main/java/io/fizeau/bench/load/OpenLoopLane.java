@@ -1,11 +1,11 @@
 package io.fizeau.bench.load;
 
 import io.fizeau.bench.load.LoadSettings.Check;
+import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
-import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
@@ -14,11 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** One connection of an open loop, and what comes back on it. Its callbacks run on whichever thread delivers. */
 final class OpenLoopLane extends Lane {
     private final PhaseGate gate;
+    private final StallDetector stalls;
     private final ResponseTracker ledger;
     private final MessageContent content = new MessageContent();
     final AtomicLong stale = new AtomicLong(); // answers to messages of earlier phases, ever
@@ -27,6 +29,7 @@ final class OpenLoopLane extends Lane {
     OpenLoopLane(final ClientEnd end, final PhaseGate gate, final ResponseTracker ledger) {
         super(end);
         this.gate = gate;
+        this.stalls = end.stalls();
         this.ledger = ledger;
     }
 
@@ -54,6 +57,7 @@ final class OpenLoopLane extends Lane {
             ledger.onCorrupt();
         } else {
             ledger.onAnswer(BenchmarkFrame.sequence(buffer, offset), BenchmarkFrame.intendedNs(buffer, offset), nowNs);
+            stalls.heartbeat(nowNs);
             if (trace != null) {
                 trace.record(nowNs);
             }
@@ -92,7 +96,7 @@ final class OpenLoopLane extends Lane {
         ReceivingThread(final ThreadFactory threads, final IntUnaryOperator polled, final LoadSettings settings) {
             this.polled = polled;
             this.idle = settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
-                    ? Idle.woken()
+                    ? NoOpIdleStrategy.INSTANCE
                     : settings.idle().newStrategy();
             this.thread = threads.newThread(this::run);
             thread.start();

@@ -1,6 +1,7 @@
 package io.fizeau.bench.load;
 
 import io.fizeau.bench.load.Arrivals.Schedule;
+import io.fizeau.bench.stall.MessageLog;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.transport.SendStatus;
@@ -32,6 +33,7 @@ public final class PacedSender {
     private final Outlet outlet;
     final long deadlineNs;
     final Departures departures;
+    final MessageLog messageLog = new MessageLog();
     final LatencyRecorder generatorLateness = LatencyRecorder.ofValues();
     final LatencyRecorder sendLag = LatencyRecorder.ofValues();
 
@@ -91,6 +93,7 @@ public final class PacedSender {
         generatorLateness.reset();
         sendLag.reset();
         departures.clear();
+        messageLog.clear();
         generatorsPartNs = 0;
         transportsPartNs = 0;
     }
@@ -217,6 +220,7 @@ public final class PacedSender {
     private long send(final long dueNs, final long nowNs) {
         final long sequence = nextSequence;
         departures.onStart(sequence, dueNs, nowNs);
+        messageLog.onSend(dueNs);
         SendStatus status = outlet.offer(sequence, dueNs);
         while (status != SendStatus.ACCEPTED) {
             refused++;

@@ -1,6 +1,7 @@
 package io.fizeau.bench.load;
 
 import io.fizeau.bench.load.PacedSender.Departures;
+import io.fizeau.bench.stall.MessageLog;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.latency.SlowestMessages;
@@ -28,7 +29,7 @@ public final class ResponseTracker {
     final LatencyRecorder service = LatencyRecorder.ofValues();
     final LatencyRecorder flight = LatencyRecorder.ofValues();
     final SlowestMessages slowest = new SlowestMessages();
-    final MessageTimes times = new MessageTimes();
+    private final MessageLog messageLog;
 
     private final Departures departures;
     private final long stride;
@@ -54,6 +55,7 @@ public final class ResponseTracker {
      */
     public ResponseTracker(final PacedSender sender, final int stride, final int connections) {
         this.departures = sender.departures;
+        this.messageLog = sender.messageLog;
         this.deadlineNs = sender.deadlineNs;
         this.stride = stride;
         this.nextExpected = new long[connections];
@@ -82,7 +84,6 @@ public final class ResponseTracker {
         service.reset();
         flight.reset();
         slowest.reset();
-        times.clear();
         late = 0;
         duplicated = 0;
         reordered = 0;
@@ -132,6 +133,7 @@ public final class ResponseTracker {
         }
         checkOrder(sequence);
         record(dueNs, nowNs);
+        messageLog.onResponse(sequence, nowNs);
         if (isKnown) {
             recordParts(startedNs, handedOverNs, nowNs);
         }
@@ -192,7 +194,6 @@ public final class ResponseTracker {
         } else {
             response.recordAmong(dueNs, nowNs);
         }
-        times.add(dueNs, nowNs);
         if (responseNs > deadlineNs) {
             late++;
         }

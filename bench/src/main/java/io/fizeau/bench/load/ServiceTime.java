@@ -1,7 +1,6 @@
 package io.fizeau.bench.load;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.settings.Option;
 import java.time.Duration;
@@ -118,10 +117,7 @@ public final class ServiceTime {
         } else {
             untilNs = nowNs + ofMessageNs(sequence);
         }
-        // A stall must be noted when it begins: taken for as long as the work, it would leave out the long services.
-        final HostStalls stalls = HostStalls.ofThisThread();
-        for (long passNs = nowNs; passNs - untilNs < 0; passNs = System.nanoTime()) {
-            stalls.onPass(passNs);
+        while (System.nanoTime() - untilNs < 0) {
             Thread.onSpinWait();
         }
     }

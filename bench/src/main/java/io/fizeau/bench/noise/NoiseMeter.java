@@ -2,8 +2,8 @@ package io.fizeau.bench.noise;
 
 import io.fizeau.bench.noise.NoiseFigure.NoiseValue;
 import io.fizeau.bench.noise.NoiseFigure.Scope;
+import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.core.host.HostStalls;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ public final class NoiseMeter implements AutoCloseable {
 
     /** The first edge. Takes some milliseconds. */
     public synchronized void begin() {
-        if (HostStalls.isRecording()) {
+        if (StallDetector.isAnyOpen()) {
             // The loops know better, and a thread that wakes beside them would be in their tail.
             hiccups.close();
         }

@@ -11,7 +11,6 @@ import io.fizeau.bench.runfolder.RunFolder;
 import io.fizeau.bench.runner.ForkJvm.ForkBuild;
 import io.fizeau.bench.runner.RunFacts.Probes;
 import io.fizeau.bench.runner.RunRecord.ForkOutcome;
-import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.suite.Suites;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -187,11 +186,9 @@ public final class Rounds {
         progress.onRound(round);
     }
 
-    /** The median latency of an open loop, without the stalls of the host if that is known. */
+    /** Returns the raw median latency of an open loop. */
     private static Optional<Result<?>> response(final RunResult result) {
-        final Result<?> measured = result.getSecondaryResults().get("response:p50");
-        final Result<?> undisturbed = result.getSecondaryResults().get(JmhResult.UNDISTURBED + ":p50");
-        return Optional.ofNullable(undisturbed == null ? measured : undisturbed).filter(any -> measured != null);
+        return Optional.ofNullable(result.getSecondaryResults().get("response:p50"));
     }
 
     private void report(final PlannedFork fork, final ForkOutcome outcome, final RunRecord record) {

@@ -1,6 +1,5 @@
 package io.fizeau.bench.selftest;
 
-import io.fizeau.bench.load.CensoredLatencies.Stalled;
 import io.fizeau.bench.plan.JmhArguments;
 import io.fizeau.bench.plan.Profile;
 import io.fizeau.bench.plan.Row;
@@ -17,9 +16,10 @@ import io.fizeau.bench.selftest.ForkSeries.ForkResults;
 import io.fizeau.bench.selftest.ForkSeries.ForkResults.ForkFigures;
 import io.fizeau.bench.selftest.TableAnswers.ResultsTable;
 import io.fizeau.bench.selftest.Verification.VerificationProgress;
+import io.fizeau.bench.stall.StallDetector;
+import io.fizeau.bench.stall.StallWindow;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.document.OutputFile;
@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -109,8 +108,7 @@ public final class ExperimentRunner {
                 .run(List.of(RunSide.alone(folder, facts.apply(label, transports))), (row, result) -> {
                     final ForkFigures figures = new ForkFigures(result);
                     forks.computeIfAbsent(row, any -> new ArrayList<>()).add(figures);
-                    mostStalled = Math.max(
-                            mostStalled, figures.undisturbed().stalled().share());
+                    mostStalled = Math.max(mostStalled, figures.stalledFraction());
                 });
         requireNotInterrupted();
         if (!outcome.unwritable().isEmpty()) {
@@ -157,19 +155,16 @@ public final class ExperimentRunner {
      */
     public <T> T here(final Supplier<T> work) {
         final T given = interruption.interruptibly(() -> {
-            HostStalls.start();
-            HostStalls.ofThisThread().restart();
-            final Set<Thread> own = Set.of(Thread.currentThread());
-            HostStalls.take(own);
-            final long startNs = System.nanoTime();
-            final T result = work.get();
-            final long[] stalls = HostStalls.take(own);
-            if (stalls != null) {
-                mostStalled = Math.max(
-                        mostStalled,
-                        Stalled.of(stalls, startNs, System.nanoTime()).share());
+            try (StallDetector detector = StallDetector.open()) {
+                final long startNs = System.nanoTime();
+                final T result = work.get();
+                final long endNs = System.nanoTime();
+                detector.heartbeat(endNs);
+                detector.drain()
+                        .ifPresent(log -> mostStalled =
+                                Math.max(mostStalled, new StallWindow(log, startNs, endNs).stalledFraction()));
+                return result;
             }
-            return result;
         });
         requireNotInterrupted();
         return given;

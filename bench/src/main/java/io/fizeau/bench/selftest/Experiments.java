@@ -1,9 +1,7 @@
 package io.fizeau.bench.selftest;
 
-import io.fizeau.bench.load.CensoredLatencies;
 import io.fizeau.bench.pin.CpuAffinity;
 import io.fizeau.bench.pin.CpuSet;
-import io.fizeau.bench.pin.PinnedThreads;
 import io.fizeau.bench.plan.Row;
 import io.fizeau.bench.selftest.BurnLayer.BurningLayer;
 import io.fizeau.bench.selftest.ForkSeries.ForkResults;
@@ -16,10 +14,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Direction;
 import io.fizeau.transports.link.impair.Impairment;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,7 +25,6 @@ public final class Experiments {
                             new ClockCost(),
                             new BurningLayer(),
                             new StallingServer(),
-                            new BusyNeighbours(),
                             PoissonQueue.constant(),
                             PoissonQueue.exponential(),
                             new LittlesLaw(),
@@ -138,70 +132,6 @@ public final class Experiments {
                     ? Expectation.withinPercent(compiled.costNs(), TOLERANCE_PERCENT, NS)
                             .judge(name(), what, loopNs, "")
                     : Outcome.skipped(name(), what, compiled.trouble());
-        }
-    }
-
-    /**
-     * The latency without the stalls of the host is the same on a quiet machine and next to two busy threads for two processors. They belong to
-     * this process, which has nothing else to do while forks run.
-     */
-    private static final class BusyNeighbours extends Experiment {
-        private static final int ROUNDS = 3;
-        private static final int BUSY = 2;
-        private static final double TOLERANCE_PERCENT = 25;
-        private static final Duration TIME = Duration.ofSeconds(2);
-        private static final double NS_PER_US = 1e3;
-
-        BusyNeighbours() {
-            super("busy", "round trips next to two busy threads", Duration.ofSeconds(2 * ROUNDS * 7));
-        }
-
-        @Override
-        public List<Outcome> run(final ExperimentRunner laboratory) {
-            final Row row = ForkSeries.closed(Measuring.TRANSPORT, 1);
-            final List<CensoredLatencies> quiet = new ArrayList<>();
-            final List<CensoredLatencies> busy = new ArrayList<>();
-            for (int round = 0; round < ROUNDS; round++) {
-                quiet.add(measure(laboratory, row, 0));
-                busy.add(measure(laboratory, row, BUSY));
-            }
-            // These stalls are wanted, and excuse nothing.
-            laboratory.forgetNoise();
-            final CensoredLatencies expected = CensoredLatencies.merge(quiet);
-            final CensoredLatencies measured = CensoredLatencies.merge(busy);
-            final String note = String.format(
-                    Locale.ROOT,
-                    "the busy threads stopped client or server for %.0f %% of the time",
-                    100 * measured.stalled().share());
-            return Stream.of(50.0, 90.0, 99.0)
-                    .map(percent -> Expectation.withinPercent(
-                                    expected.percentileNs(percent) / NS_PER_US, TOLERANCE_PERCENT, "us")
-                            .judge(
-                                    name(),
-                                    "closed p" + Expectation.text(percent, "") + " without stalls",
-                                    measured.percentileNs(percent) / NS_PER_US,
-                                    note))
-                    .toList();
-        }
-
-        private CensoredLatencies measure(final ExperimentRunner laboratory, final Row row, final int threads) {
-            final AtomicBoolean isOver = new AtomicBoolean();
-            for (int i = 0; i < threads; i++) {
-                PinnedThreads.daemon("busy", () -> {
-                            while (!isOver.get()) {
-                                Thread.onSpinWait();
-                            }
-                        })
-                        .start();
-            }
-            try {
-                return laboratory
-                        .run(ForkSeries.once(name() + (threads == 0 ? "-quiet" : "-busy"), row, TIME, TIME))
-                        .first(row)
-                        .undisturbed();
-            } finally {
-                isOver.set(true);
-            }
         }
     }
 

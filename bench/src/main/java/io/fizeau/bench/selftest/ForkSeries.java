@@ -2,15 +2,14 @@ package io.fizeau.bench.selftest;
 
 import io.fizeau.bench.fixture.BenchmarkFixture;
 import io.fizeau.bench.fixture.TrialSettings;
-import io.fizeau.bench.jmh.CensoredResult;
+import io.fizeau.bench.jmh.LatencyFigures;
 import io.fizeau.bench.jmh.LatencyResult;
-import io.fizeau.bench.load.CensoredLatencies;
 import io.fizeau.bench.plan.Row;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.settings.Sends;
-import io.fizeau.results.run.JmhResult;
+import io.fizeau.results.metric.StallMetrics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -164,11 +163,17 @@ public record ForkSeries(
                 throw missing(label);
             }
 
-            /** {@return the latencies without the stalls of the host; none if the fork does not tell them} */
-            public CensoredLatencies undisturbed() {
-                return secondary().get(JmhResult.UNDISTURBED) instanceof CensoredResult censored
-                        ? censored.latencies()
-                        : CensoredLatencies.none();
+            /** Returns the fraction of the time in which client or server was stalled, or 0 if it was not measured. */
+            public double stalledFraction() {
+                return secondary().containsKey(StallMetrics.FRACTION) ? figure(StallMetrics.FRACTION) : 0;
+            }
+
+            /** Returns the response times less all stall-induced delay, or the raw ones where stalls are not detected. */
+            public LatencyDistribution responseLowerBound() {
+                return latency(
+                        secondary().containsKey(StallMetrics.CORRECTED_LOW)
+                                ? StallMetrics.CORRECTED_LOW
+                                : LatencyFigures.RESPONSE);
             }
 
             /**

@@ -5,7 +5,6 @@ import io.fizeau.bench.fixture.OpenLoopTrial;
 import io.fizeau.bench.jmh.LatencyFigures;
 import io.fizeau.bench.load.Arrivals;
 import io.fizeau.bench.load.Arrivals.Schedule;
-import io.fizeau.bench.load.CensoredLatencies;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.OpenLoop;
 import io.fizeau.bench.load.PhaseReport;
@@ -81,7 +80,7 @@ final class PoissonQueue extends Experiment {
                 laboratory.run(ForkSeries.once(name(), row, WARMUP, time)).first(row);
         final Lindley lindley = new Lindley(
                 Arrivals.parse("poisson", RATE_PER_SECOND, SEED), ServiceTime.parse(service), MEASURED_PHASE);
-        return judge(fork.undisturbed(), lindley, fork.ledger("due"), ownNs);
+        return judge(fork.responseLowerBound(), lindley, fork.ledger("due"), ownNs);
     }
 
     /**
@@ -112,13 +111,14 @@ final class PoissonQueue extends Experiment {
     }
 
     private List<Outcome> judge(
-            final CensoredLatencies response, final Lindley lindley, final long messages, final long ownNs) {
+            final LatencyDistribution response, final Lindley lindley, final long messages, final long ownNs) {
         final LatencyDistribution least = lindley.replay(messages, 0);
         // Whatever part of the transport's own time the server is busy with: it is no more than all of it.
         final LatencyDistribution most = lindley.replay(messages, ownNs);
         final double meanMs = response.meanNs() / NS_PER_MS;
         final double p99Ms = response.percentileNs(P99) / NS_PER_MS;
-        final String note = "of " + messages + " messages; without service half of them take up to " + ownNs
+        final String note = "stall-corrected (lower bound), of " + messages
+                + " messages; without service half of them take up to " + ownNs
                 + " ns; the same messages by Lindley's recursion: mean "
                 + Expectation.text(least.meanNs() / NS_PER_MS, MS) + ", p99 "
                 + Expectation.text(least.percentileNs(P99) / NS_PER_MS, MS);

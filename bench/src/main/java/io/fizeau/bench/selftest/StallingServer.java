@@ -76,6 +76,6 @@ final class StallingServer extends Experiment {
     }
 
     private static double closedP99Us(final ForkResults results, final Row row) {
-        return results.first(row).undisturbed().percentileNs(PERCENTS[1]) / NS_PER_US;
+        return results.first(row).latency(LatencyFigures.SERVICE).percentileNs(PERCENTS[1]) / NS_PER_US;
     }
 }

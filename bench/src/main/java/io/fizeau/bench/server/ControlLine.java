@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.server.ServerSettings.TraceFolder;
 import io.fizeau.bench.server.ServerStatistics.ServerNoise;
-import io.fizeau.core.host.HostStalls;
+import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.host.JvmManifest;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.node.CountsDatagrams;
@@ -76,7 +76,7 @@ public final class ControlLine {
             case NOISE_END -> noise.end();
             case MANIFEST -> JsonLine.of(JvmManifest.read());
             case COUNTERS -> text(CountsDatagrams.ofThisProcess());
-            case STALLS -> HostStalls.text(server.stalls());
+            case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
             case MEMORY -> text(ProcessMemory.afterCollection());
             case TRACES -> TraceFolder.leave(NodeTraces.ofThisProcess());
             default -> ""; // a younger parent's question

@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.load.LoadSettings.PeerWatch;
 import io.fizeau.bench.server.ServerStatistics.ServerNoise;
+import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.trace.Trace;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** The far end of a benchmark, seen from the near one, wherever it runs. All methods may be called by any thread. */
 public interface Server extends PeerWatch, AutoCloseable {
@@ -59,12 +59,9 @@ public interface Server extends PeerWatch, AutoCloseable {
         return "unavailable: the server shares the fork's process";
     }
 
-    /**
-     * {@return when the host stopped a thread that serves, since the last call, as {@link io.fizeau.core.host.HostStalls#take} has it}
-     * Null if nobody knows.
-     */
-    default long @Nullable [] stalls() {
-        return null;
+    /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
+    default Optional<StallLog> drainStalls() {
+        return Optional.empty();
     }
 
     /**

@@ -5,7 +5,6 @@ import io.fizeau.bench.pin.CpuPlacement;
 import io.fizeau.bench.pin.CpuSet;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Idle;
@@ -43,7 +42,6 @@ public final class ServerMain {
      */
     public static void main(final String[] args) {
         run(() -> {
-            HostStalls.start();
             final ConfiguredTransport transport = Transports.installed().resolve(args[0]);
             final Address bind =
                     args[1].equals(CpuPlacement.AUTO) ? transport.loopbackAddress() : Address.parse(args[1]);

@@ -5,9 +5,9 @@ import io.fizeau.bench.server.ControlLine.JsonLine;
 import io.fizeau.bench.server.ServerSettings.TraceFolder;
 import io.fizeau.bench.settings.BenchProperties;
 import io.fizeau.bench.settings.BenchmarkJvm;
+import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.trace.Trace;
 import io.fizeau.transports.link.LaunchRequest;
@@ -84,8 +84,7 @@ public final class ServerProcess implements Server {
     public static ServerProcess start(final String spec, final String bind, final ServerSettings settings) {
         final Optional<LinkClient> network = LinkClient.toOtherHosts();
         if (network.isPresent()) {
-            final List<String> parameters =
-                    List.of(settings.idle().name(), settings.service(), Boolean.toString(HostStalls.isRecording()));
+            final List<String> parameters = List.of(settings.idle().name(), settings.service());
             return new ServerProcess(
                     network.get().start(new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters)), network);
         }
@@ -103,9 +102,6 @@ public final class ServerProcess implements Server {
         final BenchProperties properties = BenchProperties.read();
         final List<String> arguments = new ArrayList<>(BenchmarkJvm.flags());
         arguments.addAll(properties.traceFlags());
-        if (!HostStalls.isRecording()) {
-            arguments.add("-D" + HostStalls.PROPERTY + "=false"); // nobody will ask for them
-        }
         arguments.add(main.getName());
         arguments.addAll(args);
         final List<String> command = new ArrayList<>(List.of(
@@ -159,8 +155,8 @@ public final class ServerProcess implements Server {
     }
 
     @Override
-    public synchronized long @Nullable [] stalls() {
-        return ask(ControlLine.STALLS).map(HostStalls::parse).orElse(null);
+    public synchronized Optional<StallLog> drainStalls() {
+        return ask(ControlLine.STALLS).filter(line -> !line.isEmpty()).map(StallLog::decode);
     }
 
     @Override

@@ -8,9 +8,10 @@ import io.fizeau.bench.pin.CpuSet;
 import io.fizeau.bench.pin.PinnedThreads;
 import io.fizeau.bench.pin.PinnedThreads.MediaDriverThreads;
 import io.fizeau.bench.server.ServerStatistics.PollCounter;
+import io.fizeau.bench.stall.StallDetector;
+import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Driving;
@@ -26,7 +27,6 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +40,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,7 @@ public final class ServerThread implements Server {
     private final ConfiguredTransport transport;
     private final Driving driving;
 
+    private volatile StallDetector stalls = StallDetector.DISABLED; // written by the poller
     private volatile String firstError = "";
     private volatile boolean isRunning = true;
     private volatile boolean isDraining;
@@ -171,9 +173,8 @@ public final class ServerThread implements Server {
     }
 
     @Override
-    public long @Nullable [] stalls() {
-        final List<Thread> carriers = MediaDriverThreads.carriers(transport, threads, driving);
-        return carriers == null ? null : HostStalls.take(carriers);
+    public Optional<StallLog> drainStalls() {
+        return stalls.drain();
     }
 
     @Override
@@ -260,7 +261,10 @@ public final class ServerThread implements Server {
         final IdleStrategy deserted = Idle.SLEEP.newStrategy();
         final IdleDetector solitude = new IdleDetector(System::nanoTime);
         final PollCounter counter = newCounter();
-        try {
+        final boolean isSpinning = settings.idle() == Idle.SPIN && !isBlocking && !isPolledPerConnection;
+        try (StallDetector detector = isSpinning ? StallDetector.open() : StallDetector.DISABLED) {
+            stalls = detector;
+            responder.emitHeartbeats(detector);
             while (isRunning) {
                 final Connection only = isBlocking ? null : responder.onlyConnection();
                 if (only != null) {
@@ -293,12 +297,14 @@ public final class ServerThread implements Server {
         int messages = 0;
         int polls = 0;
         int useless = 0;
+        final StallDetector detector = stalls;
         for (; polls < POLLS_PER_NODE_POLL && messages < MESSAGES_PER_NODE_POLL; polls++) {
             final int count = only.poll(ALONE_POLL_LIMIT);
             messages += count;
             if (count == 0) {
                 // Only the way of who has nothing to do is longer by it.
                 useless++;
+                detector.onPoll();
                 responder.flush();
                 if (only.state() != ConnectionState.OPEN) {
                     polls++;
@@ -339,7 +345,8 @@ public final class ServerThread implements Server {
     }
 
     private void pollUntilClosed(final Connection connection) {
-        final IdleStrategy idle = isBlocking ? Idle.woken() : settings.idle().newStrategy();
+        final IdleStrategy idle =
+                isBlocking ? NoOpIdleStrategy.INSTANCE : settings.idle().newStrategy();
         final PollCounter counter = newCounter();
         while (isRunning && connection.state() != ConnectionState.CLOSED) {
             final int count = connection.poll(POLL_LIMIT);

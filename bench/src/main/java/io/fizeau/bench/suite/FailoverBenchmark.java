@@ -5,7 +5,6 @@ import io.fizeau.bench.fixture.Trial.TracedTrial;
 import io.fizeau.bench.fixture.TrialSettings;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.core.settings.Sends;
-import io.fizeau.transports.consensus.FalseElections;
 import io.fizeau.transports.consensus.MemberFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +28,7 @@ import org.openjdk.jmh.results.AggregationPolicy;
  * <p>Commands go to the group on a schedule. Every 800 ms, one member fails for 400 ms. Secondary rows, the median over the failures of an
  * iteration: {@code failover:detection}, from the failure until another member wants to lead; {@code failover:election}, from then until it
  * leads; {@code failover:commit}, from then until it has committed a command. And {@code failover:gap}, the longest time between two answers,
- * which is all that the client sees. {@code failover:falseElections} is the price of a short time-out: how many elections a healthy group
- * would have in an hour, because hosts stand still as this one did; see {@link FalseElections}.
+ * which is all that the client sees.
  *
  * <p>The group runs in the benchmark's own process, whatever {@code server} says, because both must agree on when the failure begins.
  */
@@ -59,7 +57,6 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
 
     private final List<MemberFault> faults = new ArrayList<>();
     private MemberFault.Kind kind;
-    private long beganNs;
     private long nextNs;
 
     /**
@@ -80,14 +77,12 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
     public void beginIteration() {
         faults.clear();
         trial.beginIteration();
-        beganNs = System.nanoTime();
-        nextNs = beganNs + EVERY_NS / 4;
+        nextNs = System.nanoTime() + EVERY_NS / 4;
     }
 
     /** Waits for what is under way, and reckons what the failures did. */
     @Override
     public void endIteration() {
-        final long endedNs = System.nanoTime();
         final long[] answersNs = trial.finish();
         final double longestNs = faults.stream()
                 .mapToDouble(failed -> gapNs(answersNs, failed))
@@ -98,13 +93,7 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
                 median("election", MemberFault::electionNs),
                 median("commit", MemberFault::commitNs),
                 median("gap", failed -> OptionalLong.of(gapNs(answersNs, failed))),
-                new Figure("failover:longest", longestNs, "ns", AggregationPolicy.MAX),
-                Figure.mean("failover:falseElections", falseElectionsPerHour(endedNs), "1/h"))));
-    }
-
-    private double falseElectionsPerHour(final long endedNs) {
-        final long[] stalls = trial.stalls();
-        return stalls == null ? Double.NaN : FalseElections.perHour(transport, stalls, beganNs, endedNs);
+                new Figure("failover:longest", longestNs, "ns", AggregationPolicy.MAX))));
     }
 
     private Figure median(final String name, final Function<MemberFault, OptionalLong> time) {

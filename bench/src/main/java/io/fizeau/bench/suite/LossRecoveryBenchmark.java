@@ -7,7 +7,6 @@ import io.fizeau.bench.fixture.TheoryRows;
 import io.fizeau.bench.fixture.TrialImpairment;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.load.CensoredLatencies;
 import io.fizeau.bench.load.ClosedLoop;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.OpenLoop;
@@ -18,7 +17,6 @@ import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.settings.Sends;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -130,7 +128,6 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                     ends,
                     LatencyFigures.of(report, ends.cost(sent, loop.usefulPollShare())),
                     report.response(),
-                    ends.undisturbed(loop),
                     gapNs,
                     sent);
         }
@@ -176,7 +173,6 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
                     ends,
                     LatencyFigures.ofClosed(service, ends.cost(counts.arrived(), loop.usefulPollShare())),
                     service,
-                    ends.undisturbed(service, loop.recorders()),
                     Double.POSITIVE_INFINITY,
                     counts.arrived());
         }
@@ -193,7 +189,6 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
      * Leaves an iteration's figures, with what the protocol did, what theory says, and what losses did.
      *
      * @param latencies of all messages.
-     * @param undisturbed the same without the stalls of the host; null if they are not known.
      * @param gapNs from one message to the next; infinite where the next waits for the answer.
      * @param messages how many were answered in their order.
      */
@@ -201,7 +196,6 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             final BenchmarkFixture ends,
             final LatencyFigures figures,
             final LatencyDistribution latencies,
-            final @Nullable CensoredLatencies undisturbed,
             final double gapNs,
             final long messages) {
         final TrialImpairment link = ends.impairment();
@@ -209,10 +203,8 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         // Where the next message waits for the answer, the only row is that of the timer.
         final double timerMs =
                 Double.isInfinite(gapNs) && !theory.isEmpty() ? theory.get(0).value() : 0;
-        final LatencyFigures all =
-                figures.with(ends.protocol().end().rows()).with(theory).withUndisturbed(undisturbed);
-        final HitEstimate estimate =
-                HitEstimate.of(latencies, undisturbed, link, timerMs * TimeUnit.MILLISECONDS.toNanos(1));
+        final LatencyFigures all = figures.with(ends.protocol().end().rows()).with(theory);
+        final HitEstimate estimate = HitEstimate.of(latencies, link, timerMs * TimeUnit.MILLISECONDS.toNanos(1));
         ends.hits().addTo(estimate.addTo(all), messages).leave();
         ends.endIteration();
     }

@@ -1,11 +1,11 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.load.Arrivals;
-import io.fizeau.bench.load.MessageTimes;
 import io.fizeau.bench.load.PacedSender;
 import io.fizeau.bench.load.PacedSender.Outlet;
 import io.fizeau.bench.load.ResponseTracker;
-import io.fizeau.core.host.HostStalls;
+import io.fizeau.bench.stall.MessageLog;
+import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.latency.SlowestMessages;
 import io.fizeau.core.random.SplitMix64;
@@ -30,7 +30,7 @@ import org.openjdk.jmh.annotations.State;
  * {@link #nothing}, the same clock and outlet called as often without an account. The parts by themselves: {@link #recorded} is
  * recording alone, five histograms, episodes and the slowest messages; {@link #answered} is the half of who receives, with the ledger
  * and three of the histograms; {@link #paced} is the half of who sends, with schedule, pacing, the ring of departures and the other two.
- * {@link #undisturbed} is what it takes to tell the stalls of the host from the transport.
+ * {@link #stallDetection} is the additional cost of stall correction.
  * {@link BaselineBenchmark#clockCost} says what a reading of the real clock costs, of which a message takes four.
  */
 @State(Scope.Thread)
@@ -110,23 +110,21 @@ public class RecordingBenchmark extends BaseBenchmark {
     }
 
     /**
-     * What the undisturbed latency needs of each message: whether the loop stood still, and when the message was due and answered. Reads the
-     * clock once, as the loop does anyway.
+     * Emits a heartbeat and logs the message. Reads the clock once, as the loop does anyway.
      *
      * @param loop the record of this thread.
      * @return the time of the last message.
      */
     @Benchmark
     @OperationsPerInvocation(BATCH)
-    public long undisturbed(final Loop loop) {
+    public long stallDetection(final Loop loop) {
         loop.times.clear();
-        loop.stalls.restart();
         long nowNs = 0;
         for (int i = 0; i < BATCH; i++) {
             final long dueNs = nowNs;
             nowNs = System.nanoTime();
-            loop.stalls.onPass(nowNs);
-            loop.times.add(dueNs, nowNs);
+            loop.stalls.heartbeat(nowNs);
+            loop.times.onResponse(loop.times.onSend(dueNs), nowNs);
         }
         return nowNs;
     }
@@ -134,14 +132,13 @@ public class RecordingBenchmark extends BaseBenchmark {
     /** The calling thread, whose stalls are recorded. */
     @State(Scope.Thread)
     public static class Loop {
-        private final MessageTimes times = new MessageTimes();
-        private HostStalls stalls;
+        private final MessageLog times = new MessageLog();
+        private StallDetector stalls;
 
         /** Turns the record on. */
         @Setup
         public void begin() {
-            HostStalls.start();
-            stalls = HostStalls.ofThisThread();
+            stalls = StallDetector.open();
             times.reserve(BATCH);
         }
     }

@@ -10,7 +10,6 @@ import io.fizeau.bench.pin.CpuPlacement;
 import io.fizeau.bench.pin.CpuSet;
 import io.fizeau.bench.pin.PinnedThreads;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
@@ -84,7 +83,6 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
             final long staleNs,
             final double load,
             final double slownessOfFirst) {
-        HostStalls.start();
         allowed = CpuAffinity.allowed();
         final CpuPlacement placement = CpuPlacement.choose(clientCpu, serverCpu, allowed);
         final CpuSet serving = CpuSet.of(placement.server(), allowed);

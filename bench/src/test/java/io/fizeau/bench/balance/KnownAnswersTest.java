@@ -164,7 +164,7 @@ class KnownAnswersTest {
             while (balancer.isAnyOpen()) {
                 advance(nowNs + SERVICE_NS);
             }
-            return balancer.take(new long[0]);
+            return balancer.take();
         }
 
         void offer(final double load, final int requests) {
@@ -219,8 +219,8 @@ class KnownAnswersTest {
         }
 
         @Override
-        public void onDone(final long copy, final long arrivedNs, final long doneNs) {
-            balancer.onAnswer(copy, arrivedNs, doneNs, doneNs);
+        public void onDone(final long copy, final long doneNs) {
+            balancer.onAnswer(copy, doneNs);
         }
     }
 }

@@ -25,7 +25,7 @@ class LaunchPlanTest {
 
     private static List<String> parameters(LaunchRequest.Role role) {
         return switch (role) {
-            case SERVER -> List.of("SPIN", "constant:1ms", "true");
+            case SERVER -> List.of("SPIN", "constant:1ms");
             case SIMULATED_SERVERS -> List.of("32", "1.0");
             case CLUSTER_NODE -> List.of("1", LOG, "192.0.2.3:0", "192.0.2.2:4000");
         };

@@ -94,7 +94,7 @@ class SuitesIT {
         assertThat(secondary(result, "server:alloc.norm")).isFinite();
         assertThat(secondary(result, "server:cpu.norm")).isPositive();
         assertThat(Files.readString(notes)).contains("\"clientCpu\":", "\"serverCpu\":");
-        assertThat(secondary(result, "undisturbed:stalled")).isFinite();
+        assertThat(secondary(result, "stalls:fraction")).isFinite();
         assertThat(secondary(result, "noise:gc.count")).isFinite();
         assertThat(Files.readString(folder.resolve("noise.json")))
                 .contains("\"iteration\":1", "\"fork\":{", "\"server\":", "\"host\":{");

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * (thread stacks, direct buffers, the JVM's and native libraries' own). What the kernel keeps for a process, such as socket buffers, is
  * in neither. Immutable.
  *
- * @param heapBytes live objects, in bytes, without the records of {@link HostStalls}, of which threads come and go with 1 MiB each.
+ * @param heapBytes live objects, in bytes.
  * @param outsideBytes resident outside the heap, in bytes; empty where the kernel or the JVM does not tell.
  */
 public record ProcessMemory(long heapBytes, OptionalLong outsideBytes) {
@@ -38,7 +38,6 @@ public record ProcessMemory(long heapBytes, OptionalLong outsideBytes) {
     public static ProcessMemory afterCollection() {
         final MemoryMXBean bean = ManagementFactory.getMemoryMXBean();
         final String heapInfo = DiagnosticCommands.run("gcHeapInfo");
-        final long recordBytes = HostStalls.recordBytes();
         long heapBytes = Long.MAX_VALUE;
         int steady = 0;
         for (int i = 0; i < MOST_COLLECTIONS && steady < STEADY_COLLECTIONS; i++) {
@@ -51,8 +50,7 @@ public record ProcessMemory(long heapBytes, OptionalLong outsideBytes) {
         }
         // What was freed goes back to the kernel, or it would stay resident; a JVM without the command leaves that.
         DiagnosticCommands.run("systemTrimNativeHeap");
-        return new ProcessMemory(
-                heapBytes - recordBytes, outside(HostFiles.ofThisHost().text("/proc/self/smaps"), heapInfo));
+        return new ProcessMemory(heapBytes, outside(HostFiles.ofThisHost().text("/proc/self/smaps"), heapInfo));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.fizeau.core.layer;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
@@ -205,7 +204,6 @@ record Wrapping(
         }
 
         private void run() {
-            HostStalls.ignoreThisThread();
             while (!isClosed) {
                 if (opening.isEmpty()) {
                     LockSupport.park(this);

@@ -17,7 +17,6 @@ import org.agrona.MutableDirectBuffer;
  *      36      4  phase that is meant
  *      40      4  request: which role the server takes (0 echo, 1 sink, 4 fan out), plus 2 if it checks every byte
  *      44      4  request: length of the phase's messages in bytes
- *      40      8  answer: the server's clock in nanoseconds; 0 from older servers
  *      48      8  request: messages to a credit; answer: how many messages have arrived
  *      56      8  answer: the highest sequence that has arrived, plus 1
  *      64      8  answer: messages with a wrong length, phase or content
@@ -54,7 +53,6 @@ public final class ControlFrame {
     private static final int MEANT_PHASE = 36;
     private static final int ROLE = 40;
     private static final int MESSAGE_BYTES = 44;
-    private static final int CLOCK = 40;
     private static final int FIRST = 48;
     private static final int NEXT = 56;
     private static final int WRONG = 64;
@@ -138,7 +136,6 @@ public final class ControlFrame {
             final long wrong,
             final long outOfOrder) {
         writeMeant(buffer, Kind.PROGRESS, request, run, phase);
-        putLong(buffer, CLOCK, System.nanoTime());
         putLong(buffer, FIRST, arrived);
         putLong(buffer, NEXT, next);
         putLong(buffer, WRONG, wrong);
@@ -198,11 +195,6 @@ public final class ControlFrame {
      */
     public static long creditEvery(final DirectBuffer buffer, final int offset) {
         return buffer.getLong(offset + FIRST, ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** {@return the clock of the server, in an answer} By its {@link System#nanoTime()}. */
-    public static long clockNs(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + CLOCK, ByteOrder.LITTLE_ENDIAN);
     }
 
     /**

@@ -1,11 +1,9 @@
 package io.fizeau.core.settings;
 
-import io.fizeau.core.host.HostStalls;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -23,23 +21,8 @@ public enum Idle {
     private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
-    /**
-     * Makes a strategy for one thread; strategies hold state and are not shared. While a benchmark runs, it also reports to {@link HostStalls}
-     * when the host did not let the thread run.
-     */
+    /** Creates a strategy for one thread. Strategies hold state and must not be shared. */
     public IdleStrategy newStrategy() {
-        final IdleStrategy strategy = newPlainStrategy();
-        return HostStalls.isRecording() ? HostStalls.watching(strategy, false) : strategy;
-    }
-
-    /** {@return a strategy that does nothing, for a thread that sleeps until a message wakes it} Reports as {@link #newStrategy()} does. */
-    public static IdleStrategy woken() {
-        return HostStalls.isRecording()
-                ? HostStalls.watching(NoOpIdleStrategy.INSTANCE, true)
-                : NoOpIdleStrategy.INSTANCE;
-    }
-
-    private IdleStrategy newPlainStrategy() {
         return switch (this) {
             case SPIN -> new BusySpinIdleStrategy();
             case YIELD -> new YieldingIdleStrategy();

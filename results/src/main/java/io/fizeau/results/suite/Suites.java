@@ -264,8 +264,7 @@ public final class Suites {
             suite("failover", "FailoverBenchmark", "Failover", Plan.FAILOVER, Reference.NONE)
                     .with(
                             "failover: from a member's failure until another member wants to lead; until it leads; until it has committed a"
-                                    + " command; gap: the longest time without an answer; false/h: elections an hour without a failure,"
-                                    + " simulated with this host's stalls.",
+                                    + " command; gap: the longest time without an answer.",
                             new Column("failover", TEXT, "transport"),
                             new Column("fault", PARAMETER, "fault"),
                             new Column("detection", TIME, "failover:detection"),
@@ -273,8 +272,7 @@ public final class Suites {
                             new Column("commit", TIME, "failover:commit"),
                             new Column("gap", TIME, "failover:gap"),
                             new Column("range", TIME_RANGE, "failover:gap"),
-                            new Column("longest", TIME, "failover:longest"),
-                            new Column("false/h", COUNT, "failover:falseElections")),
+                            new Column("longest", TIME, "failover:longest")),
             suite("balancing", "BalancingBenchmark", "Balancing", Plan.BALANCING, Reference.NONE)
                     .with(
                             "balancing: from when a request was due until its answer; queues: the mean that the servers' queues should"

@@ -4,7 +4,6 @@ import io.fizeau.core.memory.BufferLease;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
@@ -115,10 +114,8 @@ final class BlockingConnection extends LivingConnection {
             if (listener != null && !awaitIntroduction()) {
                 return;
             }
-            final IdleStrategy woken = Idle.woken();
             while (life.isOpen()) {
                 final int messages = receive(OWN_LIMIT);
-                woken.idle(messages);
                 if (isRetrying) {
                     idle.idle(messages);
                 }

@@ -1,7 +1,6 @@
 package io.fizeau.transports.blocking;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
@@ -40,7 +39,6 @@ final class BlockingListener extends BaseListener {
 
     /** Accepts until it is closed. The whole life of the accepting thread. */
     void run() {
-        HostStalls.ignoreThisThread();
         while (!acceptor.isClosed()) {
             try {
                 final BlockingStream peer = acceptor.accept(waitMs());

@@ -2,7 +2,6 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.core.layer.LayeredConnection;
 import io.fizeau.core.layer.Refusals;
 import io.fizeau.core.layer.Refusals.Tally;
@@ -178,7 +177,6 @@ public final class BatchLayer extends NamedLayer {
 
         /** Where no poll comes in time. */
         private void run() {
-            HostStalls.ignoreThisThread();
             long waitsNs = push(false);
             // Asked after each push, because waiting for its locks takes the wake-up by close().
             while (!isClosed) {

@@ -15,7 +15,7 @@ import java.util.List;
 public record LaunchRequest(Role role, int host, String spec, List<String> parameters) {
     /** The kinds of process that a run starts on other hosts. */
     public enum Role {
-        /** The server of a trial. Parameters: idle strategy, service time, whether to record host stalls. */
+        /** The server of a trial. Parameters: idle strategy, service time. */
         SERVER,
         /** Load-balanced servers. Parameters: message size in bytes, then the slowdown factor of each server. */
         SIMULATED_SERVERS,

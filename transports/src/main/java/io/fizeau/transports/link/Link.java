@@ -5,7 +5,6 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Impairment;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A link that is open: client and server of one run send through it, and it impairs what they send. Until the first
@@ -38,14 +37,6 @@ public interface Link extends AutoCloseable {
      * @return both directions' counts, and whether the link did what it was asked to.
      */
     LinkReport report();
-
-    /**
-     * {@return when the host stopped the thread that carries the packets, since the last call, as {@link io.fizeau.core.host.HostStalls#take} has it}
-     * Null if nobody knows. Empty if the kernel carries them.
-     */
-    default long @Nullable [] stalls() {
-        return new long[0];
-    }
 
     /**
      * Loses everything in both directions for a while, beside what is scheduled. Packets already on their way still arrive.

@@ -3,7 +3,6 @@ package io.fizeau.transports.link;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.transports.link.impair.Impairment;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the link that another process of the run holds, see {@link LinkControl}. Each call is a connection of its own and takes a
@@ -99,11 +97,6 @@ public record LinkClient(Path socket) {
             throw new TransportException(
                     NextStep.FAIL_RUN, "no process can be started on another host: " + e.getMessage(), e);
         }
-    }
-
-    /** {@return the stalls of the link, as {@link Link#stalls()} has them} */
-    public long @Nullable [] stalls() {
-        return HostStalls.parse(line(ask(LinkControl.STALLS), 0));
     }
 
     /**

@@ -3,7 +3,6 @@ package io.fizeau.transports.link;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.namespace.Namespace;
 import java.io.BufferedReader;
@@ -36,7 +35,6 @@ public final class LinkControl implements AutoCloseable {
     static final String APPLY = "apply";
     static final String BLACKOUT = "blackout";
     static final String REPORT = "report";
-    static final String STALLS = "stalls";
     static final String MEMBERS = "members";
     static final String HOSTS = "hosts";
     static final String START = "start";
@@ -161,7 +159,6 @@ public final class LinkControl implements AutoCloseable {
                     lines.add(Long.toString(blackout.beganNs()));
                     lines.add(Long.toString(blackout.endsNs()));
                 }
-                case STALLS -> lines.add(HostStalls.text(link.stalls()));
                 case MEMBERS ->
                     link.members(Integer.parseInt(words[1])).forEach(hosts -> lines.add(String.join(" ", hosts)));
                 case HOSTS -> lines.addAll(link.hosts());

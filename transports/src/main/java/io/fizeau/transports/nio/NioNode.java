@@ -3,7 +3,6 @@ package io.fizeau.transports.nio;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
@@ -28,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +103,8 @@ final class NioNode implements Node {
             return node;
         }
         // A node that sleeps in its selector needs no idling on top.
-        return OwnDriving.start(node, node::wakeup, stack.waiting() == Wait.SELECT ? Idle.woken() : idle, context);
+        return OwnDriving.start(
+                node, node::wakeup, stack.waiting() == Wait.SELECT ? NoOpIdleStrategy.INSTANCE : idle, context);
     }
 
     @Override

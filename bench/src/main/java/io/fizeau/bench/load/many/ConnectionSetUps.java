@@ -1,7 +1,6 @@
 package io.fizeau.bench.load.many;
 
 import io.fizeau.bench.load.ClientEnd;
-import io.fizeau.bench.load.RoundTripRecorder;
 import io.fizeau.bench.load.many.SetUpLane.SetUp;
 import io.fizeau.bench.load.many.SetUpLane.State;
 import io.fizeau.core.address.Address;
@@ -13,7 +12,6 @@ import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.CloseReason;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
@@ -35,7 +33,7 @@ public final class ConnectionSetUps implements AutoCloseable {
     private final ClientEnd end;
     private final List<SetUpLane> lanes = new ArrayList<>();
     private final LatencyRecorder opened = LatencyRecorder.withEpisodes();
-    private final RoundTripRecorder answered = new RoundTripRecorder(1);
+    private final LatencyRecorder answered = LatencyRecorder.withEpisodes();
     private final IdleStrategy idle;
     private long started;
     private long done;
@@ -100,11 +98,6 @@ public final class ConnectionSetUps implements AutoCloseable {
         return answered.take();
     }
 
-    /** {@return what has recorded the latencies of the phase} */
-    public Collection<RoundTripRecorder> recorders() {
-        return List.of(answered);
-    }
-
     /** Forgets what was recorded, and closes what is under way: an iteration begins with nothing. */
     public void reset() {
         lanes.forEach(SetUpLane::abandon);
@@ -138,7 +131,7 @@ public final class ConnectionSetUps implements AutoCloseable {
                 }
                 case ANSWERED -> {
                     opened.record(setUp.openNs - setUp.startNs);
-                    answered.record(setUp.startNs, setUp.answeredNs);
+                    answered.record(setUp.answeredNs - setUp.startNs);
                     lane.abandon();
                     done++;
                     work++;

@@ -6,9 +6,9 @@ import io.fizeau.bench.load.ControlChannel.Delivering;
 import io.fizeau.bench.load.EchoHandler.Role;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.RandomMessage;
-import io.fizeau.bench.load.RoundTripRecorder;
 import io.fizeau.bench.load.many.EchoLane.EchoGate;
 import io.fizeau.core.latency.LatencyDistribution;
+import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.transport.Guarantee;
 import java.util.ArrayList;
@@ -163,7 +163,7 @@ final class EchoShare {
      * each of some of its connections, so that these threads rarely wait for each other.
      */
     static final class EchoRecord {
-        final RoundTripRecorder service;
+        final LatencyRecorder service;
         final AtomicLong stale = new AtomicLong();
         final AtomicLong wrong = new AtomicLong();
         volatile boolean hasClosed; // by whichever thread a connection closes on
@@ -177,7 +177,7 @@ final class EchoShare {
          * @param records how many there are; several if several threads deliver.
          */
         EchoRecord(final int records) {
-            this.service = new RoundTripRecorder(records);
+            this.service = LatencyRecorder.withEpisodes();
             this.isShared = records > 1;
         }
 

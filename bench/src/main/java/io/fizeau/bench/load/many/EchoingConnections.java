@@ -3,14 +3,12 @@ package io.fizeau.bench.load.many;
 import io.fizeau.bench.load.ClientEnd;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.PhaseReport.PhaseCounts;
-import io.fizeau.bench.load.RoundTripRecorder;
 import io.fizeau.bench.load.many.EchoLane.EchoGate;
 import io.fizeau.bench.load.many.EchoShare.EchoRecord;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.latency.LatencyDistribution;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -175,11 +173,6 @@ public final class EchoingConnections implements AutoCloseable {
      */
     public LatencyDistribution takeService() {
         return EchoRecord.take(records());
-    }
-
-    /** {@return what has recorded the latencies of the phase} */
-    public Collection<RoundTripRecorder> recorders() {
-        return records().stream().map(record -> record.service).toList();
     }
 
     /**

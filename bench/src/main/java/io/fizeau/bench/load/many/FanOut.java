@@ -8,7 +8,6 @@ import io.fizeau.bench.load.Lane;
 import io.fizeau.bench.load.LoadSettings.Check;
 import io.fizeau.bench.load.PhaseReport.PhaseCounts;
 import io.fizeau.bench.load.RandomMessage;
-import io.fizeau.bench.load.RoundTripRecorder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.latency.LatencyRecorder;
@@ -20,7 +19,6 @@ import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -174,11 +172,6 @@ public final class FanOut implements AutoCloseable {
         return tally.takeLast();
     }
 
-    /** {@return what has recorded the latencies of the phase} */
-    public Collection<RoundTripRecorder> recorders() {
-        return List.of(tally.last);
-    }
-
     /** Closes the connections; the node stays open. */
     @Override
     public void close() {
@@ -222,7 +215,7 @@ public final class FanOut implements AutoCloseable {
      */
     private static final class FanOutTally {
         private final LatencyRecorder each = LatencyRecorder.withEpisodes();
-        private final RoundTripRecorder last = new RoundTripRecorder(1);
+        private final LatencyRecorder last = LatencyRecorder.withEpisodes();
         private final int receivers;
         private int phase; // this and what follows: guarded by this
         private long sequence;
@@ -265,7 +258,7 @@ public final class FanOut implements AutoCloseable {
             wrong += isIntact ? 0 : 1;
             each.record(nowNs - sentNs);
             if (++copies == receivers) {
-                last.record(sentNs, nowNs);
+                last.record(nowNs - sentNs);
                 isComplete = true;
             }
         }

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Everything an impairment can ask for, the same for TCP, UDP and Aeron: packets leave the kernel through a TUN device, pass a relay in
@@ -179,11 +178,6 @@ public final class TunKind implements LinkKind {
                                 "receiverOverruns",
                                 Long.toString(now.overruns - before.overruns)));
             });
-        }
-
-        @Override
-        public long @Nullable [] stalls() {
-            return relay.stalls();
         }
 
         @Override

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Everything an impairment can ask for, for protocols over UDP that answer to where a datagram came from: a proxy in this process
@@ -133,11 +132,6 @@ public final class ProxyKind implements LinkKind {
                     "none",
                     trouble,
                     Map.of("unreachable", Long.toString(carrier.unreachableCount()))));
-        }
-
-        @Override
-        public long @Nullable [] stalls() {
-            return relay.stalls();
         }
 
         @Override

@@ -2,10 +2,8 @@ package io.fizeau.transports.link.relay;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.host.HostStalls;
 import io.fizeau.transports.link.Blackout;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -15,7 +13,6 @@ import java.util.concurrent.TimeoutException;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The thread of a link that carries packets through this process. It works until it is closed; when its work throws, it stops, and
@@ -72,7 +69,7 @@ public final class RelayThread implements AutoCloseable {
         this.name = name;
         this.carrier = carrier;
         this.paths = first;
-        this.runner = new AgentRunner(HostStalls.watching(new Waiting(), true), this::onError, null, new Relaying());
+        this.runner = new AgentRunner(new Waiting(), this::onError, null, new Relaying());
         this.thread = AgentRunner.startOnThread(runner, task -> {
             final Thread made = new Thread(task, name);
             made.setDaemon(true);
@@ -139,11 +136,6 @@ public final class RelayThread implements AutoCloseable {
             paths.toClient().blackout(nowNs, nowNs + lengthNs);
             return new Blackout(nowNs, nowNs + lengthNs);
         });
-    }
-
-    /** {@return when the host stopped the thread since the last call, as {@link HostStalls#take} has it; null if nobody knows} */
-    public long @Nullable [] stalls() {
-        return HostStalls.take(List.of(thread));
     }
 
     /** Why the thread has stopped, or empty. */

@@ -1,0 +1,165 @@
+package io.fizeau.bench.stall;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.CompilerControl;
+
+/**
+ * A detector of host stalls in one spinning thread. A stall is time in which the thread was runnable but had no CPU:
+ * preemption or steal time. CPU work, interrupts, sleeps and GC pauses are not stalls.
+ *
+ * <p>The harness's loops emit heartbeats; transports do not cooperate. After a gap between two heartbeats, the
+ * scheduler's counters show how much of it was a stall. Only the owning thread may emit heartbeats, which do not
+ * allocate. Any thread may call {@link #drain()}.
+ */
+public final class StallDetector implements AutoCloseable {
+    /** The shortest stall that is logged. */
+    public static final long THRESHOLD_NS = 50_000;
+
+    /** A detector that ignores heartbeats. Thread-safe. */
+    public static final StallDetector DISABLED = new StallDetector(null);
+
+    private static final int CAPACITY = 1 << 16;
+    private static final int POLLS_PER_HEARTBEAT = 16;
+
+    /** Keeps interruptions below the threshold from accumulating into a stall. */
+    private static final long SAMPLE_INTERVAL_NS = 4_000_000;
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final AtomicInteger OPEN_COUNT = new AtomicInteger();
+
+    private final @Nullable SchedulerStats stats;
+    private final Thread owner = Thread.currentThread();
+    private final long[] ring;
+    private final AtomicLong written = new AtomicLong();
+
+    // Written by the owning thread.
+    private int pollsUntilHeartbeat;
+    private long heartbeatNs;
+    private long sampleNs;
+    private long sampleCpuNs;
+
+    // Guarded by this.
+    private long drained;
+    private long backgroundCpuNs;
+    private boolean isClosed;
+
+    private StallDetector(final @Nullable SchedulerStats stats) {
+        this.stats = stats;
+        this.ring = new long[stats == null ? 0 : 2 * CAPACITY];
+    }
+
+    /** Opens a detector for the calling thread, which closes it. Returns {@link #DISABLED} on unsupported platforms. */
+    public static StallDetector open() {
+        final Optional<SchedulerStats> stats =
+                THREADS.isThreadCpuTimeSupported() ? SchedulerStats.ofCurrentThread() : Optional.empty();
+        if (stats.isEmpty()) {
+            return DISABLED;
+        }
+        final StallDetector detector = new StallDetector(stats.get());
+        detector.heartbeatNs = System.nanoTime();
+        detector.sample(stats.get(), detector.heartbeatNs);
+        OPEN_COUNT.incrementAndGet();
+        return detector;
+    }
+
+    /** Returns whether any thread of this process detects stalls. */
+    public static boolean isAnyOpen() {
+        return OPEN_COUNT.get() > 0;
+    }
+
+    /** Returns whether this detector logs stalls. */
+    public boolean isEnabled() {
+        return stats != null;
+    }
+
+    /** Emits a heartbeat at a {@link System#nanoTime()} that the caller has just read. */
+    public void heartbeat(final long nowNs) {
+        if (stats != null) {
+            if (nowNs - heartbeatNs > THRESHOLD_NS || nowNs - sampleNs > SAMPLE_INTERVAL_NS) {
+                sample(stats, nowNs);
+            }
+            heartbeatNs = nowNs;
+            pollsUntilHeartbeat = POLLS_PER_HEARTBEAT;
+        }
+    }
+
+    /** Reads the clock and emits a heartbeat. */
+    public void heartbeat() {
+        if (stats != null) {
+            heartbeat(System.nanoTime());
+        }
+    }
+
+    /** Counts a poll, and emits a heartbeat after several, so that clock reads do not delay most messages. */
+    public void onPoll() {
+        if (stats != null && --pollsUntilHeartbeat <= 0) {
+            heartbeat(System.nanoTime());
+        }
+    }
+
+    /** The clock is read before the CPU time because that system call can reschedule: the next gap then has the stall. */
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // a rare branch must not deoptimise the measured loop
+    private void sample(final SchedulerStats counters, final long nowNs) {
+        final long voluntarySwitches = counters.voluntarySwitches();
+        final long runQueueNs = counters.runQueueNs();
+        counters.update();
+        final long cpuNs = THREADS.getCurrentThreadCpuTime();
+        final long stalledNs = counters.voluntarySwitches() == voluntarySwitches
+                ? nowNs - sampleNs - (cpuNs - sampleCpuNs)
+                : counters.runQueueNs() - runQueueNs;
+        sampleNs = nowNs;
+        sampleCpuNs = cpuNs;
+        final long gapNs = nowNs - heartbeatNs;
+        if (Math.min(stalledNs, gapNs) >= THRESHOLD_NS) {
+            // The position in the gap is unknown. The latest one never hides the slow operation that began the gap.
+            // The margin covers the context switches, which count as the thread's CPU time.
+            final long index = written.getPlain();
+            ring[slot(index)] = nowNs - Math.min(gapNs, stalledNs + THRESHOLD_NS);
+            ring[slot(index) + 1] = nowNs;
+            written.setRelease(index + 1);
+        }
+    }
+
+    /**
+     * Returns the stalls since the previous call, or empty if the detector is disabled or its buffer has overflowed.
+     * The log's background CPU time is that of all threads of this process except the owner and the caller, so
+     * consecutive calls must come from the same thread.
+     */
+    public synchronized Optional<StallLog> drain() {
+        if (stats == null || isClosed) {
+            return Optional.empty();
+        }
+        final long previousCpuNs = backgroundCpuNs;
+        final long foregroundCpuNs = THREADS.getThreadCpuTime(owner.getId())
+                + (owner.equals(Thread.currentThread()) ? 0 : THREADS.getCurrentThreadCpuTime());
+        backgroundCpuNs = SchedulerStats.processCpuNs() - foregroundCpuNs;
+        final long first = drained;
+        drained = written.getAcquire();
+        if (drained - first >= CAPACITY) {
+            return Optional.empty();
+        }
+        final long[] intervals = new long[2 * (int) (drained - first)];
+        for (int i = 0; i < intervals.length; i += 2) {
+            System.arraycopy(ring, slot(first + i / 2), intervals, i, 2);
+        }
+        return Optional.of(new StallLog(intervals, Math.max(0, backgroundCpuNs - previousCpuNs)));
+    }
+
+    private static int slot(final long index) {
+        return 2 * (int) (index & (CAPACITY - 1));
+    }
+
+    @Override
+    public synchronized void close() {
+        if (stats != null && !isClosed) {
+            isClosed = true;
+            stats.close();
+            OPEN_COUNT.decrementAndGet();
+        }
+    }
+}
