@@ -30,8 +30,8 @@ import org.openjdk.jmh.results.IterationResult;
 final class StallCorrectionExperiment extends Experiment {
     private static final String NAME = "stall-correction";
 
-    private static final Duration ITERATION = Duration.ofSeconds(2);
-    private static final Duration START_AND_WARM_UP = Duration.ofSeconds(8);
+    private static final Duration ITERATION = Duration.ofMillis(1_500);
+    private static final Duration START_AND_WARM_UP = Duration.ofSeconds(9);
 
     private final List<ValidationCase> cases;
 

@@ -18,7 +18,7 @@ public final class FaultControl {
     public static final String RESOURCE = "fault.control";
 
     /** The factor by which {@link #reset} can reduce the fault rate. */
-    static final int THROTTLE_FACTOR = 50;
+    static final int THROTTLE_FACTOR = 200;
 
     private static final int STEP_OFFSET = 0;
     private static final int COUNT_OFFSET = Integer.BYTES;
