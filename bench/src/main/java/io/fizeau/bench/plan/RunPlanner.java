@@ -301,8 +301,9 @@ public final class RunPlanner {
             if (!isNamed
                     && !TransportChoice.competes(transport)
                     && !suite.equals(Suites.ROUND_TRIP)
+                    && !suite.equals(Suites.OPEN_LOOP)
                     && !(isOfSuite && usual.contains(spec))) {
-                return false; // the floor of the harness is a round trip
+                return false; // the noise floor applies only to latency
             }
             if (!isOfSuite) {
                 return (isNamed || TransportChoice.isUsual(spec)) && canDo();

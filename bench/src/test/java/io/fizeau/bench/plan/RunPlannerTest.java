@@ -73,8 +73,8 @@ class RunPlannerTest {
 
         assertThat(plan.transports()).map(transport -> transport.spec().text()).containsExactly("near", "fast", "slow");
         assertThat(plan.leftOut()).containsExactly(Map.entry("far", "no wire"));
-        assertThat(plan.rows()).as("of the floor, only the round trip").hasSize(1 + 2 * 3);
-        assertThat(plan.forkCount()).isEqualTo(2 + 2 * 6 + 2 * 6 + 2 * 2);
+        assertThat(plan.rows()).as("of the floor, only latency").hasSize(2 + 2 * 3);
+        assertThat(plan.forkCount()).isEqualTo(2 * 2 + 2 * 6 + 2 * 6 + 2 * 2);
     }
 
     @Test
@@ -83,7 +83,7 @@ class RunPlannerTest {
 
         assertThat(plan.estimate()).isLessThanOrEqualTo(Profile.QUICK.budget());
         assertThat(plan.leftOut()).containsKey("slow");
-        assertThat(plan.leftOut().get("slow")).contains("285 s").contains("--transports");
+        assertThat(plan.leftOut().get("slow")).contains("300 s").contains("--transports");
     }
 
     @Test

@@ -50,6 +50,22 @@ class LatencyDistributionTest {
     }
 
     @Test
+    void shouldNotSupportAP99ThatRestsOnOnePause() {
+        final LatencyRecorder recorder = LatencyRecorder.withEpisodes();
+        final SplittableRandom random = new SplittableRandom(1);
+        long completedNs = 0;
+        for (int i = 0; i < 10_000; i++) {
+            final long intendedNs = i * 100_000L;
+            completedNs = Math.max(completedNs, intendedNs) + (i == 5_000 ? 20_000_000 : random.nextInt(5_000, 50_000));
+            recorder.record(completedNs - intendedNs);
+        }
+        final LatencyDistribution distribution = recorder.take();
+        assertThat(distribution.percentileNs(99)).isGreaterThan(10_000_000);
+        assertThat(distribution.isSupported(99)).isFalse();
+        assertThat(distribution.isSupported(90)).isTrue();
+    }
+
+    @Test
     void shouldCountEpisodesAsTheDefinitionHasIt() {
         final SplittableRandom random = new SplittableRandom(11);
         final LatencyRecorder recorder = LatencyRecorder.withEpisodes();

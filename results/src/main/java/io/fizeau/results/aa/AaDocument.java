@@ -9,6 +9,7 @@ import io.fizeau.results.document.Document.Fact;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.Grid.Column;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.stats.Proportion;
 import io.fizeau.results.stats.RoundsNeeded;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class AaDocument {
         Fact.of("answer", answers()).forEach(remarks::add);
         Fact.of("note", report.notes()).forEach(remarks::add);
         Fact.of("problem", report.comparison().problems()).forEach(remarks::add);
+        remarks.add(new Fact("basis", Basis.LEGEND));
         Fact.of("legend", legend()).forEach(remarks::add);
         return new Document(
                 Document.WIDE,

@@ -38,7 +38,7 @@ public record AaReport(
                     + AaLine.FORKS.stream().map(forks -> ",detects_" + forks).collect(Collectors.joining())
                     + AaLine.FORKS.stream()
                             .map(forks -> ",detects_" + forks + "_at_most")
-                            .collect(Collectors.joining());
+                            .collect(Collectors.joining()) + ",basis";
 
     @Override
     public Document document(final boolean isShort) {
@@ -90,6 +90,7 @@ public record AaReport(
                 .with("benchmark", line.row().benchmark())
                 .with("params", line.row().params())
                 .with("metric", line.measure().name())
+                .with("basis", line.measure().basis().label())
                 .with("rounds", line.ratio().pairs())
                 .with("ratio", line.ratio().ratio())
                 .with("low", line.ratio().low())

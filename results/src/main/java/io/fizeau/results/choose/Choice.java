@@ -5,6 +5,7 @@ import io.fizeau.results.document.Answer;
 import io.fizeau.results.document.Answer.Records;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.run.RowKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public record Choice(
         implements Answer {
     private static final String CSV_HEADER = "transport,variant,regime,verdict,why,notes,run,benchmark,"
             + "message_bytes,rate,impair,forks,limit,limit_ns,median_ns,low_ns,high_ns,worst_ns,forks_within,"
-            + "forks_beyond,forks_unknown,headroom,rate_headroom";
+            + "forks_beyond,forks_unknown,headroom,rate_headroom,basis";
 
     /** {@return whether at least one transport meets the needs} */
     public boolean isMet() {
@@ -108,6 +109,7 @@ public record Choice(
     private static Fields data(final LimitReading reading) {
         return new Fields()
                 .with("limit", reading.limit().point())
+                .with("basis", Basis.RAW.label())
                 .with("limitNs", reading.limit().limitNs())
                 .with("medianNs", reading.value().median())
                 .with("minNs", reading.value().min())

@@ -44,7 +44,8 @@ final class ChoiceDocument {
         remarks.add(new Fact(
                 "legend",
                 "next: the command that tells the rest. room: what is left of the limit in the worst fork; of the rate,"
-                        + " how much more was taken with the limits kept. On this kind of machine only."));
+                        + " how much more was taken with the limits kept. On this kind of machine only."
+                        + " Limits apply to raw latencies."));
         return new Document(
                 Document.WIDE,
                 "Which transports meet these needs",

@@ -1,6 +1,5 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.cli.RunsFolder.ShownRuns;
 import io.fizeau.results.compare.ComparedLine;
 import io.fizeau.results.compare.ComparedLine.ComparisonVerdict;
 import io.fizeau.results.compare.RunComparison;
@@ -108,7 +107,7 @@ final class CompareCommand implements Callable<Integer> {
     private boolean isForced;
 
     @Mixin
-    private ShownRuns runs = new ShownRuns();
+    private RunsFolder runs = new RunsFolder();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

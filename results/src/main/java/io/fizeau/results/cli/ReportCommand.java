@@ -1,6 +1,5 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.cli.RunsFolder.ShownRuns;
 import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunComparisons.ComparisonOptions;
@@ -51,7 +50,7 @@ final class ReportCommand implements Callable<Integer> {
     private List<String> chosen = new ArrayList<>();
 
     @Mixin
-    private ShownRuns runs = new ShownRuns();
+    private RunsFolder runs = new RunsFolder();
 
     @Option(
             names = "--out",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Where a command looks for the runs that are named to it. Written by picocli. */
-class RunsFolder {
+final class RunsFolder {
     @Option(
             names = "--runs",
             paramLabel = "DIR",
@@ -35,20 +35,6 @@ class RunsFolder {
 
     List<Path> all() {
         return RunChoice.all(folder);
-    }
-
-    /** The same for a command that shows latencies. Written by picocli. */
-    static final class ShownRuns extends RunsFolder {
-        @Option(
-                names = "--as-measured",
-                description = "latencies with the stalls of the host (default: without them, where they are known)")
-        private boolean isAsMeasured;
-
-        @Override
-        Run read(final String given) {
-            final Run run = super.read(given);
-            return isAsMeasured ? run.asMeasured() : run;
-        }
     }
 
     /** The runs that a command reads: those that are named, or all. Written by picocli. */

@@ -1,6 +1,5 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.cli.RunsFolder.ShownRuns;
 import io.fizeau.results.document.Answer;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -30,7 +29,7 @@ final class ShowCommand implements Callable<Integer> {
     private String run = RunChoice.LATEST;
 
     @Mixin
-    private ShownRuns runs = new ShownRuns();
+    private RunsFolder runs = new RunsFolder();
 
     @Mixin
     private AnswerOutput output = new AnswerOutput();

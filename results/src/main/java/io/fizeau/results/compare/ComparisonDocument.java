@@ -10,6 +10,7 @@ import io.fizeau.results.document.Document.Footnotes;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.Grid.Column;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
@@ -108,6 +109,7 @@ final class ComparisonDocument {
         Fact.of("summary", summary()).forEach(remarks::add);
         Fact.of("problems", comparison.problems()).forEach(remarks::add);
         Fact.of("differs", differences()).forEach(remarks::add);
+        remarks.add(new Fact("basis", Basis.LEGEND));
         Fact.of("legend", legend()).forEach(remarks::add);
         return new Document(
                 Document.WIDE,

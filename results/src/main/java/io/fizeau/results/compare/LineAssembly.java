@@ -184,7 +184,7 @@ final class LineAssembly {
         }
         if (summary.uncertain() > 0) {
             reasons.add(side + ": " + measure.name() + " is uncertain in " + summary.uncertain() + " of " + all
-                    + " forks: too few messages");
+                    + " forks: too few messages or episodes, or schedule lag");
         }
     }
 

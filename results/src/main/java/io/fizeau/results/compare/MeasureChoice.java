@@ -6,6 +6,7 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measure.Direction;
 import io.fizeau.results.metric.Measures;
+import io.fizeau.results.metric.OpenLoopMetrics;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  */
 final class MeasureChoice {
     private static final String OR = " or ";
-    private static final Set<String> HEADLINES =
-            Set.of("p50", "p90", "p99", "p99.9", "p99.99", "max", "mean", "time", "rate", "score");
+    private static final Set<String> HEADLINES = Set.of(
+            "p50", "p90", "p99", "p99.9", "p99.99", "max", Measures.CORRECTED_P99, "mean", "time", "rate", "score");
 
     private final List<String> asked;
     private final Set<String> found = new TreeSet<>();
@@ -47,7 +48,7 @@ final class MeasureChoice {
             names.addAll(asked);
         }
         final List<Measure> chosen = new ArrayList<>();
-        for (final String name : names) {
+        for (final String name : withCommonBasis(row, names)) {
             final Measure ofBase = base.get(name);
             final Measure ofCandidate = candidate.get(name);
             if (ofBase != null || ofCandidate != null) {
@@ -74,6 +75,32 @@ final class MeasureChoice {
             chosen.add(Measures.NOTHING);
         }
         return chosen;
+    }
+
+    /**
+     * Puts the corrected p99 after the raw p99 if every session has it, and otherwise leaves only the raw p99. By default
+     * this applies to open loops, because a corrected point value of a closed loop equals the raw one.
+     */
+    private Set<String> withCommonBasis(final MatchedRow row, final Set<String> names) {
+        final List<SessionRow> sessions =
+                Stream.concat(row.base().stream(), row.candidate().stream()).toList();
+        final boolean isAvailable =
+                sessions.stream().allMatch(session -> session.measures().containsKey(Measures.CORRECTED_P99));
+        final boolean isWanted = asked.isEmpty()
+                ? sessions.stream().allMatch(session -> OpenLoopMetrics.isOpenLoop(session.row()))
+                : asked.contains(Measures.CORRECTED_P99);
+        final Set<String> result = new LinkedHashSet<>();
+        for (final String name : names) {
+            result.add(rawName(name));
+            if (isWanted && isAvailable && rawName(name).equals("p99")) {
+                result.add(Measures.CORRECTED_P99);
+            }
+        }
+        return result;
+    }
+
+    private static String rawName(final String name) {
+        return name.equals(Measures.CORRECTED_P99) ? "p99" : name;
     }
 
     /** All that the sessions of a side have; one unless they cannot be compared with each other. */
@@ -132,7 +159,7 @@ final class MeasureChoice {
     List<String> problems() {
         final List<String> all = new ArrayList<>(problems);
         for (final String name : asked) {
-            if (!found.contains(name)) {
+            if (!found.contains(rawName(name))) {
                 all.add("metric " + name + ": no row has it; there are: " + String.join(", ", known));
             }
         }

@@ -41,7 +41,7 @@ public record RunComparison(
     private static final String CSV_HEADER = "run_base,run_candidate,benchmark,transport,message_bytes,rate,impair,"
             + "params,metric,unit,better,base,base_low,base_high,candidate,candidate_low,candidate_high,ratio,"
             + "ratio_low,ratio_high,p,p_holm,rank_p,cliffs_delta,detectable,n_base,n_candidate,design,verdict,"
-            + "reasons,benchmark_full";
+            + "reasons,benchmark_full,basis";
 
     /**
      * {@return how many lines have a verdict}

@@ -8,7 +8,6 @@ import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.stats.HolmCorrection;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
  * So a question that nobody asked does not cost the answer to the one that matters. Stateless.
  */
 public final class RunComparisons {
-    private static final String COMPARED_AS_MEASURED = "known, but compared as measured";
 
     private RunComparisons() {}
 
@@ -61,35 +59,7 @@ public final class RunComparisons {
         return compared(base, candidate, options);
     }
 
-    /** A build from before the record of stalls has only measured latencies: then these are compared. */
-    private static boolean isUndisturbedKnown(final Side side) {
-        return side.sessions().stream().flatMap(run -> run.rows().stream()).anyMatch(Row::isUndisturbedKnown);
-    }
-
-    private static Side asMeasured(final Side side) {
-        return new Side(
-                side.label(), side.sessions().stream().map(Run::asMeasured).toList());
-    }
-
     private static RunComparison compared(final Side base, final Side candidate, final ComparisonOptions options) {
-        final boolean isKnown = isUndisturbedKnown(base);
-        return isKnown == isUndisturbedKnown(candidate)
-                ? compared(base, candidate, options, List.of())
-                : compared(
-                        asMeasured(base),
-                        asMeasured(candidate),
-                        options,
-                        List.of(new ManifestDifference(
-                                "latencies.undisturbed",
-                                isKnown ? COMPARED_AS_MEASURED : "",
-                                isKnown ? "" : COMPARED_AS_MEASURED)));
-    }
-
-    private static RunComparison compared(
-            final Side base,
-            final Side candidate,
-            final ComparisonOptions options,
-            final List<ManifestDifference> found) {
         final List<Run> runs = Stream.concat(base.sessions().stream(), candidate.sessions().stream())
                 .toList();
         SameRuns.check(runs);
@@ -128,8 +98,7 @@ public final class RunComparisons {
                 family,
                 others,
                 lines,
-                Stream.concat(found.stream(), differences(base, candidate).stream())
-                        .toList(),
+                differences(base, candidate),
                 problems);
     }
 
@@ -153,15 +122,15 @@ public final class RunComparisons {
     }
 
     /**
-     * Uncertain values may show that the candidate is worse, but neither that the sides are equal nor that it is better: the largest of
-     * a few messages is less than the percentile that it stands for.
+     * Returns the verdict. An uncertain median shows no difference, and a single uncertain fork rules out equivalence.
      */
     private static ComparisonVerdict verdict(final ComparedLine line, final double holmP, final double threshold) {
         final ComparisonVerdict verdict =
                 ComparisonVerdict.of(line.ratio(), holmP, line.measure().better(), threshold);
         final boolean isUnfounded = switch (verdict) {
             case EQUIVALENT -> line.base().uncertain() + line.candidate().uncertain() > 0;
-            case IMPROVED -> line.candidate().isMedianUncertain();
+            case IMPROVED, REGRESSED ->
+                line.base().isMedianUncertain() || line.candidate().isMedianUncertain();
             default -> false;
         };
         return isUnfounded ? ComparisonVerdict.INCONCLUSIVE : verdict;

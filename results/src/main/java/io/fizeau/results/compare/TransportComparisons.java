@@ -1,7 +1,9 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.ForkMetric;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.Measures;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.run.Row;
@@ -56,7 +58,9 @@ public final class TransportComparisons {
     public static Map<RowKey, Comparison> of(final Run run, final List<ValidityRule> rules) {
         final List<Comparison> undecided = new ArrayList<>();
         for (final List<Row> group : groups(run)) {
-            reference(run, group).ifPresent(reference -> group.forEach(row -> undecided.add(compare(row, reference))));
+            final Basis basis = basis(group);
+            reference(run, group)
+                    .ifPresent(reference -> group.forEach(row -> undecided.add(compare(row, reference, basis))));
         }
         final Set<RowKey> valid = run.rows().stream()
                 .filter(row -> Validity.of(run, row, rules).isValid())
@@ -76,6 +80,8 @@ public final class TransportComparisons {
                     new Comparison(
                             c.row(),
                             c.reference(),
+                            c.basis(),
+                            c.isUncertain(),
                             c.ratio(),
                             family,
                             adjusted[i],
@@ -89,8 +95,27 @@ public final class TransportComparisons {
         return key.benchmark().endsWith(BENCHMARK);
     }
 
-    private static ForkMetric metric(final RowKey key) {
-        return isClosed(key) ? MEDIAN : UNDER_LOAD;
+    /** Returns the compared latency in nanoseconds: the p50 of a closed loop, or the p99 of an open loop on the given basis. */
+    public static ForkMetric metric(final Row row, final Basis basis) {
+        if (basis == Basis.CORRECTED) {
+            return Measures.find(row, Measures.CORRECTED_P99)
+                    .orElse(Measures.NOTHING)
+                    .ofFork();
+        }
+        return isClosed(row.key()) ? MEDIAN : UNDER_LOAD;
+    }
+
+    /** Returns one basis for a whole group: corrected only if every row with a latency has a point value. */
+    private static Basis basis(final List<Row> group) {
+        final List<Row> underLoad = group.stream()
+                .filter(row -> ForkMetrics.over(row, UNDER_LOAD).isPresent())
+                .toList();
+        return !underLoad.isEmpty()
+                        && underLoad.stream()
+                                .allMatch(row -> Measures.find(row, Measures.CORRECTED_P99)
+                                        .isPresent())
+                ? Basis.CORRECTED
+                : Basis.RAW;
     }
 
     private static Collection<List<Row>> groups(final Run run) {
@@ -120,12 +145,15 @@ public final class TransportComparisons {
                 .findFirst();
     }
 
-    private static Comparison compare(final Row row, final Row reference) {
-        final ForkMetric metric = metric(row.key());
-        final double[][] values = ForkMetrics.byRound(reference, metric, row, metric);
+    private static Comparison compare(final Row row, final Row reference, final Basis basis) {
+        final double[][] values = ForkMetrics.byRound(reference, metric(reference, basis), row, metric(row, basis));
         return new Comparison(
                 row.key(),
                 reference.key(),
+                basis,
+                Stream.of(row, reference)
+                        .anyMatch(side ->
+                                ForkMetrics.over(side, metric(side, basis)).isMedianUncertain()),
                 PairedRatio.of(values[0], values[1]),
                 0,
                 Double.NaN,
@@ -134,6 +162,7 @@ public final class TransportComparisons {
 
     private static boolean mayGetVerdict(final Set<RowKey> valid, final Comparison c) {
         return c.verdict() != Verdict.REFERENCE
+                && !c.isUncertain()
                 && c.ratio().pairs() >= Verdict.MIN_PAIRS
                 && valid.contains(c.row())
                 && valid.contains(c.reference());
@@ -143,19 +172,17 @@ public final class TransportComparisons {
         if (!valid.contains(c.row())) {
             return Verdict.INVALID;
         }
-        if (c.verdict() == Verdict.REFERENCE || !valid.contains(c.reference())) {
+        if (!mayGetVerdict(valid, c)) {
             return c.verdict();
         }
         final Verdict verdict = Verdict.of(c.ratio(), holmP, Verdict.EQUIVALENCE_MARGIN);
-        return verdict == Verdict.EQUIVALENT && (isUncertain(run, c.row()) || isUncertain(run, c.reference()))
-                ? Verdict.INCONCLUSIVE
-                : verdict;
+        return verdict == Verdict.EQUIVALENT && hasUncertainFork(run, c) ? Verdict.INCONCLUSIVE : verdict;
     }
 
-    private static boolean isUncertain(final Run run, final RowKey key) {
-        return run.row(key)
-                .map(row -> row.okForks().stream().anyMatch(metric(key)::isUncertain))
-                .orElse(false);
+    private static boolean hasUncertainFork(final Run run, final Comparison c) {
+        return Stream.of(c.row(), c.reference())
+                .flatMap(key -> run.row(key).stream())
+                .anyMatch(row -> row.okForks().stream().anyMatch(metric(row, c.basis())::isUncertain));
     }
 
     /**
@@ -163,13 +190,22 @@ public final class TransportComparisons {
      *
      * @param row the row.
      * @param reference the row it is compared with; itself for the reference.
+     * @param basis of both sides.
+     * @param isUncertain whether the median of either side is uncertain, which rules out a verdict.
      * @param ratio row over reference, of the median round trip or of the p99 under load.
      * @param family how many comparisons Holm's correction took together.
      * @param holmP the p-value of the paired t test after Holm's correction; NaN where there is no test.
      * @param verdict what may be said.
      */
     public record Comparison(
-            RowKey row, RowKey reference, PairedRatio ratio, int family, double holmP, Verdict verdict) {
+            RowKey row,
+            RowKey reference,
+            Basis basis,
+            boolean isUncertain,
+            PairedRatio ratio,
+            int family,
+            double holmP,
+            Verdict verdict) {
         /** {@return the smallest relative difference that would probably be found, corrected for the other comparisons} */
         public double detectableEffect() {
             return ratio.detectableEffect(family);

@@ -14,7 +14,7 @@ public enum Verdict {
     EQUIVALENT("EQUIVALENT"),
     /** The data leave open whether there is a difference that matters. This is not equivalence. */
     INCONCLUSIVE("INCONCLUSIVE"),
-    /** Too few rounds for a verdict of any kind, or no valid reference. */
+    /** Too few rounds for a verdict of any kind, an uncertain percentile, or no valid reference. */
     NO_VERDICT("no verdict"),
     /** The row is invalid. */
     INVALID("INVALID");

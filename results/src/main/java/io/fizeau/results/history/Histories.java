@@ -28,7 +28,7 @@ import java.util.function.IntConsumer;
 public record Histories(List<History> rows, List<String> problems, List<String> notices) implements Answer {
     private static final String CSV_HEADER = "benchmark,transport,message_bytes,rate,impair,params,metric,unit,"
             + "better,run,label,started_at,commit,value,low,high,forks,uncertain,valid,reasons,machine_changes,"
-            + "change_p,change_before,change_after,change_ratio,change_machine,benchmark_full";
+            + "change_p,change_before,change_after,change_ratio,change_machine,benchmark_full,basis";
 
     /**
      * {@return the histories of the rows of these runs} A run that is there twice counts once. What cannot be read is a problem and no end.

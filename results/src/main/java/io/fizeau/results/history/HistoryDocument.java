@@ -7,6 +7,7 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.Grid.Column;
 import io.fizeau.results.history.History.ChangePoint;
 import io.fizeau.results.history.History.HistoryPoint;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measure.Direction;
 import io.fizeau.results.run.ShortNames;
@@ -41,7 +42,7 @@ final class HistoryDocument {
         return new Document(
                 Document.WIDE,
                 title,
-                List.of(),
+                List.of(new Fact("basis", Basis.LEGEND)),
                 List.of(new Document.Table(grid)),
                 List.of(),
                 Fact.of("remarks", remarks).toList());

@@ -1,7 +1,9 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.document.Figures;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.stats.Summary;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,10 +12,16 @@ import java.util.Optional;
  *
  * @param lowNs the lower end in nanoseconds.
  * @param highNs the upper end in nanoseconds; equal to the lower end for a point value.
+ * @param isUncertain whether an estimate rests on fewer than ten messages or episodes.
  */
-public record CorrectedLatency(double lowNs, double highNs) {
+public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain) {
     /** The largest ratio between the two estimates that still gives a point value. */
     public static final double MAX_POINT_RATIO = 1.25;
+
+    /** Creates a value that is not uncertain. */
+    public CorrectedLatency(final double lowNs, final double highNs) {
+        this(lowNs, highNs, false);
+    }
 
     /**
      * Combines the two estimates of a percentile. An upper estimate far below the lower bound has excluded the slow
@@ -32,25 +40,58 @@ public record CorrectedLatency(double lowNs, double highNs) {
 
     /**
      * Returns the value that tables show: the median of each estimate over the forks, combined by
-     * {@link #of(double, double, double)}. It is empty unless every fork with a raw value has both estimates.
+     * {@link #of(double, double, double)}. It is empty unless every fork that reached its rate has both estimates.
      *
      * @param point a percentile such as {@code p99}.
      */
     public static Optional<CorrectedLatency> of(final Row row, final String point) {
-        final ForkMetric raw = Percentile.of(row, point).where(OpenLoopMetrics::isRateReached);
-        final ForkMetric low = new Percentile(StallMetrics.CORRECTED_LOW, point);
-        final ForkMetric high = new Percentile(StallMetrics.CORRECTED, point);
-        final List<ForkResult> forks = row.okForks().stream()
-                .filter(fork -> !Double.isNaN(raw.applyAsDouble(fork)))
-                .toList();
-        if (forks.isEmpty()
-                || forks.stream().anyMatch(fork -> Double.isNaN(low.applyAsDouble(fork) + high.applyAsDouble(fork)))) {
+        final List<ForkResult> forks =
+                row.okForks().stream().filter(OpenLoopMetrics::isRateReached).toList();
+        final Summary low = ForkMetrics.over(forks, lowerBound(point));
+        final Summary high = ForkMetrics.over(forks, upperEstimate(point));
+        if (forks.isEmpty() || low.count() < forks.size() || high.count() < forks.size()) {
             return Optional.empty();
         }
-        return Optional.of(of(
-                ForkMetrics.over(forks, low).median(),
-                ForkMetrics.over(forks, high).median(),
-                ForkMetrics.over(forks, raw).median()));
+        final CorrectedLatency value = of(
+                low.median(),
+                high.median(),
+                ForkMetrics.over(forks, Percentile.of(row, point)).median());
+        return Optional.of(
+                new CorrectedLatency(value.lowNs, value.highNs, low.isMedianUncertain() || high.isMedianUncertain()));
+    }
+
+    /**
+     * Returns the value of each fork for a comparison, or empty unless the row has a certain point value. Ratios use
+     * geometric means, which a few forks with wide ranges can move, so these must also agree.
+     */
+    static Optional<ForkMetric> comparable(final Row row, final String point) {
+        return of(row, point)
+                .filter(value -> value.isPoint() && !value.isUncertain)
+                .filter(value -> Math.abs(meanLog(row, upperEstimate(point)) - meanLog(row, lowerBound(point)))
+                        <= Math.log(MAX_POINT_RATIO))
+                .map(value -> upperEstimate(point));
+    }
+
+    private static double meanLog(final Row row, final ForkMetric metric) {
+        return row.okForks().stream()
+                .mapToDouble(metric)
+                .filter(Double::isFinite)
+                .map(Math::log)
+                .average()
+                .orElse(Double.NaN);
+    }
+
+    private static ForkMetric lowerBound(final String point) {
+        return new Percentile(StallMetrics.CORRECTED_LOW, point).where(OpenLoopMetrics::isRateReached);
+    }
+
+    private static ForkMetric upperEstimate(final String point) {
+        return new Percentile(StallMetrics.CORRECTED, point).where(OpenLoopMetrics::isRateReached);
+    }
+
+    /** Returns the text of a table cell, such as {@code 14.6 us} or {@code ~20.1 us-2.05 ms}. */
+    public String text() {
+        return (isUncertain ? "~" : "") + (isPoint() ? "" : Figures.duration(lowNs) + '-') + Figures.duration(highNs);
     }
 
     /** Returns whether this is a single value rather than a range. */

@@ -1,7 +1,6 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
-import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
@@ -16,15 +15,6 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
      */
     default boolean isUncertain(final ForkResult fork) {
         return false;
-    }
-
-    /**
-     * {@return the number of several forks together, where that says more than the middle of theirs; else NaN}
-     *
-     * @param forks that did not fail.
-     */
-    default double pooled(final List<ForkResult> forks) {
-        return Double.NaN;
     }
 
     /**
@@ -43,11 +33,6 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
             @Override
             public boolean isUncertain(final ForkResult fork) {
                 return isCounted.test(fork) && all.isUncertain(fork);
-            }
-
-            @Override
-            public double pooled(final List<ForkResult> forks) {
-                return all.pooled(forks.stream().filter(isCounted).toList());
             }
         };
     }

@@ -4,7 +4,6 @@ import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
-import io.fizeau.results.stats.ProductLimit;
 import io.fizeau.results.stats.Summary;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ public final class ForkMetrics {
     public static double percentileNs(final ForkResult fork, final double percent) {
         final Samples samples = fork.samples();
         // The last term forgives the rounding of 100 - percent.
-        if (percent > 50 && samples.count() * (100 - percent) / 100 < ProductLimit.LEAST_BEYOND - 1e-6) {
+        if (percent > 50 && samples.count() * (100 - percent) / 100 < Percentile.MIN_BEYOND - 1e-6) {
             return Double.NaN;
         }
         return samples.percentile(percent) * nsPerUnit(fork);
@@ -197,9 +196,7 @@ public final class ForkMetrics {
         for (int i = 0; i < isUncertain.length; i++) {
             isUncertain[i] = metric.isUncertain(forks.get(i));
         }
-        final Summary each = Summary.of(forks.stream().mapToDouble(metric).toArray(), isUncertain);
-        final double pooled = each.isMedianUncertain() ? metric.pooled(forks) : Double.NaN;
-        return Double.isNaN(pooled) ? each : each.withMedian(pooled);
+        return Summary.of(forks.stream().mapToDouble(metric).toArray(), isUncertain);
     }
 
     /**

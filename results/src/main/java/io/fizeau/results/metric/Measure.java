@@ -30,10 +30,16 @@ public record Measure(String name, String unit, Direction better, ForkMetric ofF
         return unit.equals("B/op") && value < 1 ? 1 : value;
     }
 
-    /** {@return its name, its unit and which way is better, as answers have them} */
+    /** Returns whether this metric includes host stalls. */
+    public Basis basis() {
+        return Basis.of(name);
+    }
+
+    /** {@return its name, its basis, its unit and which way is better, as answers have them} */
     public Fields fields() {
         return new Fields()
                 .with("metric", name)
+                .with("basis", basis().label())
                 .with("unit", unit)
                 .with("better", better.name().toLowerCase(Locale.ROOT));
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * that runs written in different units compare; a primary score in a unit that is neither keeps JMH's own.
  *
  * <ul>
- *   <li>{@code p50 p90 p99 p99.9 p99.99 max} (ns): of the round trip of a closed loop, or of the response of an open loop, over all
+ *   <li>{@code p50 p90 p99 p99.9 p99.99 max} (ns): raw, of the round trip of a closed loop, or of the response of an open loop, over all
  *       messages of the fork; uncertain in a fork with too few of them ({@link Percentile});
  *   <li>{@code mean} (ns): of the samples, where JMH kept no histogram of them;
  *   <li>{@code time} (ns): per operation, where JMH measured just its average;
@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * <p>Stateless.
  */
 public final class Measures {
+    /** The name of the stall-corrected p99. A row has this metric only if it is a certain point value. */
+    public static final String CORRECTED_P99 = "p99.corrected";
+
     private static final String PER_SECOND = "1/s";
 
     /** What stands for the measures of a row of which no fork has a number, so that the row can still be named. */
@@ -46,6 +49,7 @@ public final class Measures {
     public static List<Measure> of(final Row row) {
         final Map<String, Measure> found = new LinkedHashMap<>();
         primary(row).forEach(measure -> found.put(measure.name(), measure));
+        secondary(row, CORRECTED_P99).ifPresent(measure -> found.put(measure.name(), measure));
         secondary(row).forEach(measure -> found.putIfAbsent(measure.name(), measure));
         return found.values().stream()
                 .filter(measure -> isMeasured(row, measure))
@@ -104,8 +108,11 @@ public final class Measures {
     }
 
     private static Optional<Measure> secondary(final Row row, final String label) {
+        if (label.equals(CORRECTED_P99)) {
+            return CorrectedLatency.comparable(row, "p99").map(metric -> time(label, metric));
+        }
         // JMH repeats the percentiles of its samples as secondary metrics of every row in SampleTime.
-        if (label.matches("p\\d\\.\\d+")) {
+        if (label.matches("p\\d\\.\\d+") || StallMetrics.isObsolete(label)) {
             return Optional.empty();
         }
         return row.forks().stream()

@@ -1,7 +1,6 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import java.util.Optional;
 
@@ -81,7 +80,7 @@ public final class OpenLoopMetrics {
 
     /** Whether so many messages wait at the end of an iteration because the host stopped an end shortly before. */
     private static boolean isOfTheHost(final ForkResult fork, final double waiting) {
-        final double longestNs = ForkMetrics.merged(fork, JmhResult.UNDISTURBED + ":longest");
+        final double longestNs = StallMetrics.maxNs(fork);
         return waiting <= STALLS_AT_END * fork.iterations() * ForkMetrics.perSecond(fork) * longestNs / NS_PER_SECOND;
     }
 

@@ -6,7 +6,6 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.Samples;
-import io.fizeau.results.stats.ProductLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -59,6 +58,7 @@ public final class PercentileCurves {
             final Map<String, RunFile> own = new TreeMap<>(BY_RANK);
             if (run.hasManifest()) {
                 own.putAll(fork.latencies().logs());
+                own.keySet().removeIf(StallMetrics::isObsolete);
             }
             if (own.isEmpty() && latencies.test(SAMPLED)) {
                 sampled(fork, curves);
@@ -153,7 +153,7 @@ public final class PercentileCurves {
     public record Point(double percentile, double valueNs, long beyond) {
         /** {@return whether it is only what was observed: fewer than ten messages lie beyond a percentile above the median} */
         public boolean isUncertain() {
-            return percentile > 50 && percentile < 100 && beyond < ProductLimit.LEAST_BEYOND;
+            return percentile > 50 && percentile < 100 && beyond < Percentile.MIN_BEYOND;
         }
     }
 

@@ -45,4 +45,9 @@ public final class StallMetrics {
     public static double maxNs(final ForkResult fork) {
         return ForkMetrics.merged(fork, fork.secondary(MAX).isPresent() ? MAX : LEGACY_MAX);
     }
+
+    /** Returns whether a label belongs to the Kaplan-Meier estimates of earlier versions, which are ignored. */
+    static boolean isObsolete(final String label) {
+        return label.startsWith("undisturbed") || label.equals("censored");
+    }
 }

@@ -1,6 +1,8 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.PercentileCurves.ForkCurve;
 import io.fizeau.results.metric.PercentileCurves.Point;
@@ -12,6 +14,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.validity.Validity;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
 final class CurveCharts {
     private static final double TAIL = 90;
     static final String ABOUT =
-            "Line: median over forks at each percentile; band: from the least fork to the greatest. Every fork"
+            "Raw latency. Line: median over forks at each percentile; band: from the least fork to the greatest. Every fork"
                     + " counts everywhere. A line ends where fewer than half of the forks have ten messages beyond.";
 
     private final Set<String> problems = new LinkedHashSet<>();
@@ -57,7 +60,7 @@ final class CurveCharts {
                 title + ": percentiles.",
                 ABOUT,
                 new Axis("percentile", Axis.Unit.PERCENT, Axis.Scale.PERCENTILE),
-                new Axis("latency", Axis.Unit.TIME, Axis.Scale.LOG),
+                new Axis("raw latency", Axis.Unit.TIME, Axis.Scale.LOG),
                 List.of(),
                 lines);
     }
@@ -81,7 +84,7 @@ final class CurveCharts {
                         percentile,
                         Summary.of(points.stream().mapToDouble(Point::valueNs).toArray()),
                         isValid,
-                        percentile < TAIL ? "" : support(points, certain)));
+                        percentile < TAIL ? "" : support(points, certain) + uncertainty(row, latency, percentile)));
             }
         }
         return marks;
@@ -94,5 +97,20 @@ final class CurveCharts {
                 + (certain < points.size()
                         ? ", uncertain in " + (points.size() - certain) + " of " + points.size() + " forks"
                         : "");
+    }
+
+    /** Repeats the table's mark, which also accounts for episodes and schedule lag. */
+    private static String uncertainty(final Row row, final String latency, final double percentile) {
+        final String point =
+                "p" + BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString();
+        return Percentile.POINTS.contains(point)
+                        && ForkMetrics.over(
+                                        row,
+                                        new Percentile(latency, point)
+                                                .where(fork ->
+                                                        !fork.latencies().logs().isEmpty()))
+                                .isMedianUncertain()
+                ? ", uncertain (~)"
+                : "";
     }
 }

@@ -87,7 +87,7 @@ final class HistorySection {
                 "Point: median over forks; band: from the least fork to the greatest. Hollow points are invalid and take part in no"
                         + " change.",
                 new Axis("run", Axis.Unit.NUMBER, Axis.Scale.NAMES),
-                new Axis(first.measure().name(), unit(first), Axis.Scale.LOG),
+                new Axis(first.measure().basis().label() + ' ' + first.measure().name(), unit(first), Axis.Scale.LOG),
                 names,
                 lines);
     }

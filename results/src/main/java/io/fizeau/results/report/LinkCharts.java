@@ -127,7 +127,7 @@ final class LinkCharts {
                     "Hit are those slower than the median by half a round trip, an estimate. Dotted: one loss that is repaired by what"
                             + " later packets show (sack, nak), by the retransmission timer (rto) or by the tail's (tail).",
                     new Axis("percentile of hit messages", Axis.Unit.PERCENT, Axis.Scale.PERCENTILE),
-                    new Axis("extra time", Axis.Unit.TIME, Axis.Scale.LOG),
+                    new Axis("raw extra time", Axis.Unit.TIME, Axis.Scale.LOG),
                     List.of(),
                     lines));
         }

@@ -98,7 +98,7 @@ final class LoadCharts {
                 title,
                 ABOUT,
                 offered(),
-                new Axis("latency", Axis.Unit.TIME, Axis.Scale.LOG),
+                new Axis("raw latency", Axis.Unit.TIME, Axis.Scale.LOG),
                 List.of(),
                 lines(loads, figure));
     }

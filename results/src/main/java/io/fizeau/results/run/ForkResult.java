@@ -51,11 +51,6 @@ public record ForkResult(
         return result.flatMap(r -> r.secondary(label)).flatMap(this::data);
     }
 
-    /** {@return the same without latencies on an undisturbed host, so that the measured ones are shown} */
-    public ForkResult asMeasured() {
-        return new ForkResult(entry, result.map(JmhResult::asMeasured), noise, position, latencies);
-    }
-
     private Optional<ForkData> data(final Metric metric) {
         return position < metric.forks().size() ? Optional.of(metric.forks().get(position)) : Optional.empty();
     }

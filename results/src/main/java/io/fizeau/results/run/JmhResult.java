@@ -45,12 +45,6 @@ public record JmhResult(
         return written.startsWith("\u00b7") || written.startsWith("?") ? written.substring(1) : written;
     }
 
-    JmhResult asMeasured() {
-        final Map<String, Metric> measured = new HashMap<>(secondary);
-        measured.keySet().removeIf(label -> label.startsWith(UNDISTURBED));
-        return new JmhResult(benchmark, mode, threads, jdkVersion, params, primary, measured, conditions);
-    }
-
     /**
      * {@return whether a parameter of a row is one of the {@link #conditions()}}
      *

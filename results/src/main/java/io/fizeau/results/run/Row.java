@@ -18,16 +18,6 @@ public record Row(RowKey key, List<ForkResult> forks) {
         return forks.stream().filter(f -> f.entry().ok()).toList();
     }
 
-    /** {@return whether a fork tells its latencies on an undisturbed host} */
-    public boolean isUndisturbedKnown() {
-        return forks.stream()
-                .anyMatch(fork -> fork.secondary(JmhResult.UNDISTURBED).isPresent());
-    }
-
-    Row asMeasured() {
-        return new Row(key, forks.stream().map(ForkResult::asMeasured).toList());
-    }
-
     /** {@return JMH's name of the mode, empty if every fork failed} */
     public String mode() {
         return firstResult(JmhResult::mode);

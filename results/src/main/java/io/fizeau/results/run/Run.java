@@ -38,17 +38,6 @@ public record Run(
         return manifest.transport(key.transport());
     }
 
-    /** {@return the same without latencies on an undisturbed host, so that the measured ones are shown and compared} */
-    public Run asMeasured() {
-        return new Run(
-                location,
-                files,
-                manifest,
-                hasManifest,
-                rows.stream().map(Row::asMeasured).toList(),
-                problems);
-    }
-
     /** {@return the built-in suites, then those that the manifest describes because a plug-in brought them} */
     public List<Suite> suites() {
         return manifest.suites().isEmpty()

@@ -133,9 +133,7 @@ public final class RunReader {
                 problems.add(fork.entry().reason());
             }
         }
-        final Run run = new Run(files.location(), files, manifest, true, rows(rows), problems);
-        // A sweep has decided by what it measured: near the limit, latencies without stalls are too good.
-        return manifest.sweep().isPresent() ? run.asMeasured() : run;
+        return new Run(files.location(), files, manifest, true, rows(rows), problems);
     }
 
     /** A run from before noise was written has no such file; what cannot be read is said and changes no number. */

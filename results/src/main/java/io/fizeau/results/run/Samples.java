@@ -3,7 +3,6 @@ package io.fizeau.results.run;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.TreeMap;
-import org.HdrHistogram.Histogram;
 
 /**
  * Values with the number of times each was seen: what JMH writes as {@code rawDataHistogram} in SampleTime. Immutable.
@@ -94,14 +93,6 @@ public final class Samples {
             cumulative[n++] = (i == 0 ? 0 : cumulativeCounts[i - 1]) + (j == 0 ? 0 : other.cumulativeCounts[j - 1]);
         }
         return new Samples(Arrays.copyOf(merged, n), Arrays.copyOf(cumulative, n));
-    }
-
-    /** Records them in a histogram, which has to take the largest. */
-    public void addTo(final Histogram histogram) {
-        for (int i = 0; i < values.length; i++) {
-            histogram.recordValueWithCount(
-                    (long) values[i], cumulativeCounts[i] - (i == 0 ? 0 : cumulativeCounts[i - 1]));
-        }
     }
 
     long heapBytes() {

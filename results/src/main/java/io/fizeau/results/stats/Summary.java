@@ -57,11 +57,6 @@ public record Summary(int count, double median, double min, double max, int unce
                 isUncertain[lower] || isUncertain[upper]);
     }
 
-    /** {@return the same around a value that is certain, because it is of all forks together} */
-    public Summary withMedian(final double pooled) {
-        return new Summary(count, pooled, Math.min(min, pooled), Math.max(max, pooled), uncertain, false);
-    }
-
     /** {@return true if at least one fork has a value} */
     public boolean isPresent() {
         return count > 0;

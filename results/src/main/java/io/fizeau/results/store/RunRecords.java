@@ -1,5 +1,6 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measures;
 import io.fizeau.results.metric.PercentileCurves;
@@ -136,7 +137,8 @@ final class RunRecords {
                 measure.better().name().toLowerCase(Locale.ROOT),
                 value,
                 isValid,
-                measure.ofFork().isUncertain(fork));
+                measure.ofFork().isUncertain(fork),
+                measure.basis().label());
     }
 
     private void point(
@@ -155,7 +157,8 @@ final class RunRecords {
                 point.percentile(),
                 number(point.valueNs()),
                 point.beyond(),
-                isValid);
+                isValid,
+                Basis.of(curve.latency()).label());
     }
 
     private void edge(final Manifest.Edge edge) {

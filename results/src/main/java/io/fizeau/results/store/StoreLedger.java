@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 record StoreLedger(String schema, int next, List<Part> parts, List<Entry> runs) {
     private static final String FILE = "store.json";
-    private static final String SCHEMA = "fizeau.store/1";
+    private static final String SCHEMA = "fizeau.store/2";
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();

@@ -20,10 +20,11 @@ public enum StoreTable {
     /** A line for each fork and measure. */
     FORKS("row BIGINT, benchmark VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR,"
             + " fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, valid BOOLEAN,"
-            + " uncertain BOOLEAN"),
+            + " uncertain BOOLEAN, basis VARCHAR"),
     /** A line for each point of a fork's percentile curve. */
     PERCENTILES("row BIGINT, benchmark VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR,"
-            + " fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT, valid BOOLEAN"),
+            + " fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT, valid BOOLEAN,"
+            + " basis VARCHAR"),
     /** A line for each highest sustainable rate that a sweep found. */
     EDGES(
             "transport VARCHAR, message_bytes BIGINT, held_per_s DOUBLE, failed_per_s DOUBLE, state VARCHAR, why VARCHAR");

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.TransportComparisons;
 import io.fizeau.results.compare.TransportComparisons.Comparison;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
@@ -7,10 +8,13 @@ import io.fizeau.results.document.Document.Fact;
 import io.fizeau.results.document.Document.Table;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.stats.PairedRatio;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Suites;
+import io.fizeau.results.validity.TailWarning;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,26 +64,43 @@ public final class FirstScreen {
                 new ArrayList<>(List.of(new Fact("machine", machine.isEmpty() ? header.machine() : machine)));
         Fact.of("network", List.of(header.network())).forEach(remarks::add);
         Fact.of("warm-up", unsettled()).forEach(remarks::add);
+        Fact.of("warning", warnings()).forEach(remarks::add);
         Fact.of("invalid", reasons()).forEach(remarks::add);
         remarks.addAll(RunDocument.leftOut(table));
         Fact.of("unread", table.run().problems()).forEach(remarks::add);
+        Fact.of("legend", full.latencyLegend()).forEach(remarks::add);
         remarks.add(new Fact("more", "./fizeau show " + table.run().location() + " --full, or --why TRANSPORT"));
         return new Document(Document.NARROW, header.title(), answers(), tables, full.footnotes(), remarks);
     }
 
     /** Returns a warning that names the rows whose median depends on unsettled forks, if there are any. */
     private List<String> unsettled() {
-        final String rows = table.run().rows().stream()
-                .filter(row -> 2 * WarmUpMetrics.unsettledForks(row)
-                        >= Math.max(1, row.okForks().size()))
-                .map(row -> row.key().transport() + " ("
-                        + Suites.plannedAs(row.key().benchmark()).label() + ')')
-                .distinct()
-                .collect(Collectors.joining(", "));
+        final String rows = rowNames(row -> 2 * WarmUpMetrics.unsettledForks(row)
+                >= Math.max(1, row.okForks().size()));
         return rows.isEmpty()
                 ? List.of()
                 : List.of("Not settled: " + rows
                         + ". Use --profile standard, or a longer warm-up such as -- -wi 10 -w 3s.");
+    }
+
+    private List<String> warnings() {
+        final List<String> warnings = new ArrayList<>();
+        for (final TailWarning warning : TailWarning.values()) {
+            final String rows = rowNames(row -> warning.appliesTo(table.run(), row));
+            if (!rows.isEmpty()) {
+                warnings.add(rows + ": " + warning.text() + '.');
+            }
+        }
+        return warnings;
+    }
+
+    private String rowNames(final Predicate<Row> isIncluded) {
+        return table.run().rows().stream()
+                .filter(isIncluded)
+                .map(row -> row.key().transport() + " ("
+                        + Suites.plannedAs(row.key().benchmark()).label() + ')')
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     /** Of reasons that differ only in their figures, the first. */
@@ -118,9 +139,14 @@ public final class FirstScreen {
 
     private static String heading(final SuiteLine line) {
         return RunTable.isOpenLoop(line)
-                ? "p99 under load, " + Figures.count(line.key().number("rate")) + "/s of " + line.heading()
+                ? basis(line).label() + " p99 under load, "
+                        + Figures.count(line.key().number("rate")) + "/s of " + line.heading()
                         + (line.variant().isEmpty() ? "" : ", " + line.variant())
-                : "round trip, " + line.heading();
+                : "raw p50 of a round trip, " + line.heading();
+    }
+
+    private static Basis basis(final SuiteLine line) {
+        return line.comparison().map(Comparison::basis).orElse(Basis.RAW);
     }
 
     private static String sentence(final List<SuiteLine> group) {
@@ -144,6 +170,8 @@ public final class FirstScreen {
         addNamed(sentences, comparisons, Verdict.INCONCLUSIVE, "No clear difference from " + reference + ": ");
         if (sentences.isEmpty()) {
             sentences.add(withoutVerdict(group, comparisons, reference));
+        } else {
+            addNamed(sentences, comparisons, Verdict.NO_VERDICT, "No verdict: ");
         }
         final String text = String.join(" ", sentences);
         return Character.toLowerCase(text.charAt(0)) + text.substring(1);
@@ -184,7 +212,9 @@ public final class FirstScreen {
         return pairs < Verdict.MIN_PAIRS
                 ? "no verdict from " + Figures.counted(pairs, "round") + " with a value of both. A verdict needs "
                         + Verdict.MIN_PAIRS + ": give more --rounds."
-                : "no verdict, because the other rows are invalid.";
+                : comparisons.stream().anyMatch(Comparison::isUncertain)
+                        ? "no verdict, because the percentile is uncertain (~)."
+                        : "no verdict, because the other rows are invalid.";
     }
 
     private static String transport(final Comparison comparison) {
@@ -210,17 +240,25 @@ public final class FirstScreen {
                 shown.stream().anyMatch(line -> line.value("gatheredPerSecond").isPresent());
         final List<Grid.Column> columns = new ArrayList<>(List.of(
                 Grid.Column.left(name),
-                Grid.Column.right("p50"),
+                Grid.Column.right("raw p50"),
                 Grid.Column.leftJoined("forks"),
-                Grid.Column.right("p99")));
+                Grid.Column.right(RunDocument.RAW_P99)));
+        final boolean hasCorrected = RunDocument.hasCorrected(shown);
+        if (hasCorrected) {
+            columns.add(Grid.Column.right(RunDocument.CORRECTED_P99));
+        }
         if (isLoad || hasRates) {
-            columns.add(Grid.Column.right(isLoad ? "p99.9" : "one way/s"));
+            columns.add(Grid.Column.right(isLoad ? "raw p99.9" : "one way/s"));
         }
         columns.add(Grid.Column.left("compared"));
         final Grid grid = new Grid(columns.toArray(Grid.Column[]::new));
         String heading = "";
         for (final SuiteLine line : shown) {
-            final String own = (isLoad ? Figures.count(line.key().number("rate")) + "/s of " : "") + line.heading();
+            final String own = (isLoad ? Figures.count(line.key().number("rate")) + "/s of " : "")
+                    + line.heading()
+                    + (isLoad && line.comparison().isPresent()
+                            ? "; compared by " + basis(line).label() + " p99"
+                            : "");
             if (!own.equals(heading)) {
                 heading = own;
                 grid.addHeading(heading);
@@ -230,6 +268,9 @@ public final class FirstScreen {
                     time(line, "p50Ns"),
                     Figures.durationRange(line.value("p50Ns")),
                     time(line, "p99Ns")));
+            if (hasCorrected) {
+                cells.add(line.correctedP99Text());
+            }
             if (isLoad || hasRates) {
                 cells.add(
                         isLoad
@@ -252,7 +293,7 @@ public final class FirstScreen {
         return line.comparison()
                 .flatMap(comparison -> table.run().row(comparison.row()))
                 .map(row -> row.okForks().stream()
-                        .mapToDouble(SuiteValues.latency(row, RunTable.isOpenLoop(line) ? "p99" : "p50"))
+                        .mapToDouble(TransportComparisons.metric(row, basis(line)))
                         .toArray())
                 .orElse(new double[0]);
     }
@@ -274,7 +315,9 @@ public final class FirstScreen {
                     case NO_VERDICT ->
                         Double.isNaN(comparison.ratio().ratio())
                                 ? Figures.NONE
-                                : effect(comparison.ratio().ratio()) + ", no verdict";
+                                : (comparison.isUncertain()
+                                                ? "uncertain"
+                                                : effect(comparison.ratio().ratio())) + ", no verdict";
                     case INVALID -> Figures.NONE;
                 })
                 .orElse(Figures.NONE);

@@ -32,7 +32,7 @@ final class LossAnswers {
             }
         }
         return changes.entrySet().stream()
-                .map(change -> "p99 with and without loss, " + change.getKey() + ": "
+                .map(change -> "raw p99 with and without loss, " + change.getKey() + ": "
                         + String.join("; ", change.getValue()) + '.')
                 .toList();
     }

@@ -7,10 +7,12 @@ import io.fizeau.results.document.Document.Table;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.metric.Basis;
+import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -18,6 +20,7 @@ import io.fizeau.results.validity.Validity;
 import io.fizeau.results.validity.ValidityRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +31,8 @@ import java.util.stream.Stream;
  */
 public record RowDetails(Run run, List<Row> rows) implements Answer {
     private static final String CSV_HEADER =
-            "row,round,ok,per_second,p50_ns,p99_ns,measured_p99_ns,stalled_share,longest_stall_ns,reason";
+            "row,round,ok,per_second,p50_ns,p99_ns,basis,corrected_p99_low_ns,corrected_p99_high_ns,"
+                    + "stalled_share,longest_stall_ns,excluded_fraction,own_cpu_fraction,reason";
 
     /**
      * Finds rows.
@@ -82,8 +86,8 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                 List.of(),
                 List.of(new Fact(
                         "legend",
-                        "p50, p99: without the stalls of the host; as measured: p99 with them; stalled: for which share of the time the"
-                                + " client or the server had no processor, and for how long at once.")));
+                        "stalled: fraction of run time in host stalls; longest: the longest stall; excluded: messages that the"
+                                + " correction excludes; own CPU: used by other threads of the client or server.")));
     }
 
     private static boolean hasLatencies(final Row row) {
@@ -93,20 +97,24 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
     private static Grid latencies(final Row row) {
         final Grid grid = new Grid(
                 Grid.Column.right("round"),
-                Grid.Column.right("p50"),
-                Grid.Column.right("p99"),
-                Grid.Column.right("as measured"),
+                Grid.Column.right("raw p50"),
+                Grid.Column.right(RunDocument.RAW_P99),
+                Grid.Column.right(RunDocument.CORRECTED_P99),
                 Grid.Column.right("stalled"),
                 Grid.Column.right("longest"),
+                Grid.Column.right("excluded"),
+                Grid.Column.right("own CPU"),
                 Grid.Column.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
                         Figures.duration(latencyNs(row, fork, "p50")),
-                        Figures.duration(latencyNs(row, fork, "p99")),
-                        Figures.duration(latencyNs(row, fork.asMeasured(), "p99")),
-                        Figures.percent(undisturbed(fork, "stalled")),
-                        Figures.duration(undisturbed(fork, "longest")),
+                        Figures.duration(ForkMetrics.over(List.of(fork), Percentile.of(row, "p99"))),
+                        correctedP99(row, fork).map(CorrectedLatency::text).orElse(Figures.NONE),
+                        Figures.percent(StallMetrics.fraction(fork)),
+                        Figures.duration(StallMetrics.maxNs(fork)),
+                        Figures.percent(ForkMetrics.merged(fork, StallMetrics.EXCLUDED)),
+                        Figures.percent(ForkMetrics.merged(fork, StallMetrics.OWN)),
                         fork.entry().reason())));
         return grid;
     }
@@ -125,13 +133,12 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
         return Integer.toString(fork.entry().round() + 1);
     }
 
-    /** As the tables have it: without stalls, where the fork tells of them. */
     private static double latencyNs(final Row row, final ForkResult fork, final String point) {
         return Percentile.of(row, point).applyAsDouble(fork);
     }
 
-    private static double undisturbed(final ForkResult fork, final String point) {
-        return ForkMetrics.merged(fork, JmhResult.UNDISTURBED + ':' + point);
+    private static Optional<CorrectedLatency> correctedP99(final Row row, final ForkResult fork) {
+        return CorrectedLatency.of(new Row(row.key(), List.of(fork)), "p99");
     }
 
     @Override
@@ -164,6 +171,7 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
     }
 
     private static Fields record(final Row row, final ForkResult fork) {
+        final Optional<CorrectedLatency> corrected = correctedP99(row, fork);
         return new Fields()
                 .with("row", name(row))
                 .with("round", fork.entry().round() + 1)
@@ -171,9 +179,17 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                 .with("per_second", ForkMetrics.perSecond(fork))
                 .with("p50_ns", latencyNs(row, fork, "p50"))
                 .with("p99_ns", latencyNs(row, fork, "p99"))
-                .with("measured_p99_ns", latencyNs(row, fork.asMeasured(), "p99"))
-                .with("stalled_share", undisturbed(fork, "stalled"))
-                .with("longest_stall_ns", undisturbed(fork, "longest"))
+                .with("basis", Basis.RAW.label())
+                .with(
+                        "corrected_p99_low_ns",
+                        corrected.map(CorrectedLatency::lowNs).orElse(Double.NaN))
+                .with(
+                        "corrected_p99_high_ns",
+                        corrected.map(CorrectedLatency::highNs).orElse(Double.NaN))
+                .with("stalled_share", StallMetrics.fraction(fork))
+                .with("longest_stall_ns", StallMetrics.maxNs(fork))
+                .with("excluded_fraction", ForkMetrics.merged(fork, StallMetrics.EXCLUDED))
+                .with("own_cpu_fraction", ForkMetrics.merged(fork, StallMetrics.OWN))
                 .with("reason", fork.entry().reason());
     }
 }

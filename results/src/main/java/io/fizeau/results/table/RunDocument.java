@@ -8,6 +8,8 @@ import io.fizeau.results.document.Document.Footnotes;
 import io.fizeau.results.document.Document.Table;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.metric.Basis;
+import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.run.TransportEntry;
 import io.fizeau.results.stats.PairedRatio;
 import io.fizeau.results.stats.Summary;
@@ -31,6 +33,9 @@ final class RunDocument {
     /** What {@code ~} means, for the legend of every table. */
     static final String WHY_UNCERTAIN =
             "some forks have fewer than ten messages or episodes beyond it, or the client was late.";
+
+    static final String RAW_P99 = "raw p99";
+    static final String CORRECTED_P99 = "corrected p99";
 
     private static final String VARIANT = "variant";
     private final RunTable table;
@@ -89,9 +94,15 @@ final class RunDocument {
                         || of.stream().anyMatch(line -> !line.variant().isEmpty()))
                 .toList();
         final List<Grid.Column> headings = new ArrayList<>();
+        final boolean hasCorrected = hasCorrected(of);
         for (final Column column : columns) {
             headings.add(new Grid.Column(
-                    column.heading(), column.format().isLeft(), column.format().isJoined()));
+                    (isP99(column) ? "raw " : "") + column.heading(),
+                    column.format().isLeft(),
+                    column.format().isJoined()));
+            if (hasCorrected && isP99(column)) {
+                headings.add(Grid.Column.right(CORRECTED_P99));
+            }
         }
         headings.add(Grid.Column.left("valid"));
         final Grid grid = new Grid(headings.toArray(Grid.Column[]::new));
@@ -109,11 +120,37 @@ final class RunDocument {
                                 : ""));
             }
             final List<String> cells = new ArrayList<>();
-            columns.forEach(column -> cells.add(cell(column, line, isCompared)));
+            for (final Column column : columns) {
+                cells.add(cell(column, line, isCompared));
+                if (hasCorrected && isP99(column)) {
+                    cells.add(line.correctedP99Text());
+                }
+            }
             cells.add(footnotes.validity(line.reasons(), line.remarks()));
             grid.add(cells);
         }
         return grid;
+    }
+
+    private static boolean isP99(final Column column) {
+        return column.format() == Format.TIME && column.values().contains("p99Ns");
+    }
+
+    static boolean hasCorrected(final List<SuiteLine> lines) {
+        return lines.stream().anyMatch(line -> line.correctedP99().isPresent());
+    }
+
+    /** Returns the legend for the basis of the latencies and for their uncertainty. */
+    List<String> latencyLegend() {
+        final boolean isUncertain = Stream.concat(
+                                lines.stream().flatMap(line -> line.values().values().stream()),
+                                table.others().stream().map(RunTable.OtherLine::p99Ns))
+                        .anyMatch(Summary::isMedianUncertain)
+                || lines.stream().flatMap(line -> line.correctedP99().stream()).anyMatch(CorrectedLatency::isUncertain);
+        return List.of(
+                table.run().hasManifest() ? Basis.LEGEND : "",
+                hasCorrected(lines) ? "corrected: without host stalls; a range if its two estimates disagree." : "",
+                isUncertain ? "~: uncertain, because " + WHY_UNCERTAIN : "");
     }
 
     private static boolean has(final List<SuiteLine> lines, final String name) {
@@ -226,7 +263,7 @@ final class RunDocument {
                 Grid.Column.left(lines.isEmpty() ? "benchmark" : "other rows"),
                 Grid.Column.right("median"),
                 Grid.Column.leftJoined("range"),
-                Grid.Column.right("p99"),
+                Grid.Column.right(RAW_P99),
                 Grid.Column.right("op/s"),
                 Grid.Column.leftJoined("range"),
                 Grid.Column.right("forks"),
@@ -299,14 +336,9 @@ final class RunDocument {
                     + "B/op: allocated, client/server.");
         }
         lines.forEach(line -> legend.add(line.suite().legend()));
-        if (Stream.concat(
-                        lines.stream().flatMap(line -> line.values().values().stream()),
-                        table.others().stream().map(RunTable.OtherLine::p99Ns))
-                .anyMatch(Summary::isMedianUncertain)) {
-            legend.add("~: uncertain, because " + WHY_UNCERTAIN);
-        }
+        legend.addAll(latencyLegend());
         if (table.groups(RunTable::isRoundTrip).values().stream().anyMatch(RunDocument::isCompared)) {
-            legend.add("ratio: of p50, paired by round, below 1 is faster; never of blocking to spinning.");
+            legend.add("ratio: of raw p50, paired by round, below 1 is faster; never of blocking to spinning.");
             legend.add(verdicts());
         }
         return List.copyOf(legend);

@@ -6,11 +6,12 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Document.Fact;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.DetectableEffect;
+import io.fizeau.results.suite.Suite;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -61,7 +63,23 @@ final class RunHeader {
                         ", ",
                         manifest.topology().isEmpty() ? "topology unknown" : manifest.topology(),
                         manifest.profile().isEmpty() ? "" : "profile " + manifest.profile(),
-                        manifest.complete() ? "complete, " + Figures.counted(rounds.finished(), "round") : "");
+                        manifest.complete() ? "complete, " + measuredRounds() : "");
+    }
+
+    /** Counts the actual forks, because a profile runs some suites in only a part of its rounds. */
+    private String measuredRounds() {
+        final Map<String, Integer> forksBySuite = new TreeMap<>();
+        run.rows()
+                .forEach(row -> forksBySuite.merge(
+                        run.suite(row.key()).map(Suite::label).orElse(row.key().simpleName()),
+                        row.forks().size(),
+                        Math::max));
+        final int max = forksBySuite.values().stream().reduce(0, Math::max);
+        final String fewer = forksBySuite.entrySet().stream()
+                .filter(suite -> suite.getValue() < max)
+                .map(suite -> suite.getKey() + ": " + suite.getValue())
+                .collect(Collectors.joining(", "));
+        return Figures.counted(max, "round") + (fewer.isEmpty() ? "" : " (" + fewer + ')');
     }
 
     /** Stands before everything else: nobody should take the rest for a whole run. */
@@ -146,25 +164,20 @@ final class RunHeader {
         return Document.joined("; ", connect, hosts);
     }
 
-    /** For how long other threads had the processors of client and server, where the latencies do not show it. */
+    /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
     String stalls() {
-        final List<ForkResult> forks = run.rows().stream()
-                .flatMap(row -> row.okForks().stream())
-                .filter(fork -> fork.secondary(JmhResult.UNDISTURBED).isPresent())
-                .toList();
-        if (forks.isEmpty()) {
-            return "";
-        }
-        final double share = forks.stream()
-                .mapToDouble(fork -> ForkMetrics.merged(fork, JmhResult.UNDISTURBED + ":stalled"))
+        final List<ForkResult> forks =
+                run.rows().stream().flatMap(row -> row.okForks().stream()).toList();
+        final double fraction = forks.stream()
+                .mapToDouble(StallMetrics::fraction)
+                .filter(Double::isFinite)
                 .average()
-                .orElse(0);
-        final double longestNs = forks.stream()
-                .mapToDouble(fork -> ForkMetrics.merged(fork, JmhResult.UNDISTURBED + ":longest"))
-                .max()
-                .orElse(0);
-        return "client or server had no processor for " + Figures.percent(share) + " of the time, up to "
-                + Figures.duration(longestNs) + " at once; latencies exclude this, --as-measured includes it";
+                .orElse(Double.NaN);
+        return Double.isNaN(fraction)
+                ? ""
+                : "host stalls: " + Figures.percent(fraction) + " of run time (max "
+                        + Figures.duration(
+                                ForkMetrics.over(forks, StallMetrics::maxNs).max()) + ')';
     }
 
     /** Whether the hypervisor moved the processors of both ends, which changes how long every message takes between them. */

@@ -7,6 +7,8 @@ import io.fizeau.results.document.Answer.Records;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.metric.Basis;
+import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.run.Manifest;
@@ -46,7 +48,8 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
             + "p50_ns,p50_min_ns,p50_max_ns,p99_ns,forks,reference,ratio,ratio_low,ratio_high,pairs,p_value,p_holm,"
             + "p_wilcoxon,detectable,verdict,gathered_per_s,each_per_s,mb_per_s,client_bytes_per_op,"
             + "server_bytes_per_op,valid,reasons,remarks,guarantees,offered_rate,sent_per_s,p999_ns,max_ns,"
-            + "lateness_p99_ns,due,missing,link_figures,uncertain,benchmark_full";
+            + "lateness_p99_ns,due,missing,link_figures,uncertain,benchmark_full,"
+            + "basis,corrected_p99_low_ns,corrected_p99_high_ns,ratio_basis";
 
     /** The values of round trips and of the open loop that have a column of their own in CSV. */
     private static final Map<String, String> CSV_NAMES = Map.ofEntries(
@@ -189,6 +192,7 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
                 .with("topology", manifest.topology())
                 .with("complete", manifest.complete())
                 .with("incompleteReason", manifest.incompleteReason())
+                .with("basis", Basis.RAW.label())
                 .with("title", header.title())
                 .with("headlines", headlines)
                 .with("floors", data(RunTable::isFloor))
@@ -250,6 +254,13 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
                     .with("figures", line.values())
                     .with("theory", line.theory());
         }
+        line.correctedP99()
+                .ifPresent(value -> fields.with(
+                        "correctedP99Ns",
+                        new Fields()
+                                .with("low", value.lowNs())
+                                .with("high", value.highNs())
+                                .with("uncertain", value.isUncertain())));
         line.comparison().ifPresent(comparison -> fields.with("comparison", data(comparison)));
         return fields.with("valid", line.reasons().isEmpty())
                 .with("reasons", line.reasons())
@@ -260,6 +271,7 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
         final PairedRatio ratio = comparison.ratio();
         return new Fields()
                 .with("reference", comparison.reference().transport())
+                .with("basis", comparison.basis().label())
                 .with("pairs", ratio.pairs())
                 .with("ratio", ratio.ratio())
                 .with("low", ratio.low())
@@ -320,6 +332,7 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
                 .with("label", run.manifest().label())
                 .with("complete", run.manifest().complete())
                 .with("row", row)
+                .with("basis", Basis.RAW.label())
                 .with("params", key.paramText());
     }
 
@@ -353,7 +366,15 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
             }
             medians.put(names.getOrDefault(name, name), value);
         });
-        return fields.with("link_figures", String.join(";", figures)).with("uncertain", uncertain(medians));
+        line.correctedP99()
+                .ifPresent(value -> fields.with("corrected_p99_low_ns", value.lowNs())
+                        .with("corrected_p99_high_ns", value.highNs()));
+        final String uncertainCorrected =
+                line.correctedP99().filter(CorrectedLatency::isUncertain).isPresent()
+                        ? "corrected_p99_low_ns corrected_p99_high_ns"
+                        : "";
+        return fields.with("link_figures", String.join(";", figures))
+                .with("uncertain", Document.joined(" ", uncertain(medians), uncertainCorrected));
     }
 
     private static Fields record(final SuiteLine line, final Comparison comparison) {
@@ -361,6 +382,7 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
         final Fields fields = new Fields()
                 .with("reference", comparison.reference().transport())
                 .with("ratio", ratio.ratio())
+                .with("ratio_basis", comparison.basis().label())
                 .with("ratio_low", ratio.low())
                 .with("ratio_high", ratio.high())
                 .with("pairs", ratio.pairs());

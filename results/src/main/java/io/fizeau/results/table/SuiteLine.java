@@ -1,6 +1,8 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.compare.TransportComparisons.Comparison;
+import io.fizeau.results.document.Figures;
+import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Suite;
@@ -20,6 +22,7 @@ import java.util.Set;
  * @param heading what the line has in common with its neighbours, such as {@code 32 B, spinning}.
  * @param variant what else differs between the lines, such as {@code arrivals=poisson}; usually empty.
  * @param values by name, over forks; absent (count 0) where nothing was measured.
+ * @param correctedP99 the stall-corrected p99, if the row has one. All other values are raw.
  * @param theory the formula behind the value {@code theory}; empty if none describes the row.
  * @param lowerBounds the values that are only lower bounds, because they fall among missing messages.
  * @param comparison with the reference; empty if there is none.
@@ -34,6 +37,7 @@ public record SuiteLine(
         String heading,
         String variant,
         Map<String, Summary> values,
+        Optional<CorrectedLatency> correctedP99,
         String theory,
         Set<String> lowerBounds,
         Optional<Comparison> comparison,
@@ -55,5 +59,11 @@ public record SuiteLine(
     /** {@return the size of a message, as the parameter says it} */
     public String messageBytes() {
         return key.param("messageBytes");
+    }
+
+    String correctedP99Text() {
+        return correctedP99
+                .map(value -> (lowerBounds.contains("p99Ns") ? ">=" : "") + value.text())
+                .orElse(Figures.NONE);
     }
 }

@@ -4,6 +4,8 @@ import io.fizeau.results.compare.TransportComparisons;
 import io.fizeau.results.compare.TransportComparisons.Comparison;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.metric.Basis;
+import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetric;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
@@ -167,7 +169,15 @@ final class SuiteLines {
             final double[][] pairs = ForkMetrics.byRound(row, measured, without, measured);
             values.put("addedNs", added(pairs, isRate));
             comparison = Optional.of(new Comparison(
-                    row.key(), without.key(), PairedRatio.of(pairs[1], pairs[0]), 1, Double.NaN, Verdict.NO_VERDICT));
+                    row.key(),
+                    without.key(),
+                    Basis.RAW,
+                    Stream.of(row, without)
+                            .anyMatch(side -> ForkMetrics.over(side, measured).isMedianUncertain()),
+                    PairedRatio.of(pairs[1], pairs[0]),
+                    1,
+                    Double.NaN,
+                    Verdict.NO_VERDICT));
         }
         final String heading = suite.plan().isOverLink()
                 ? (suite.title().contains(", ") ? suite.title().replaceFirst(".*, ", "") + ", " : "")
@@ -184,6 +194,7 @@ final class SuiteLines {
                         ? tcp(row.key())
                         : named(differing, row.key().params(), " "),
                 values,
+                CorrectedLatency.of(row, "p99"),
                 SuiteValues.formula(row).replaceFirst("^extra\\.", ""),
                 lowerBounds(suite, row),
                 comparison,
@@ -205,8 +216,7 @@ final class SuiteLines {
         if (suite.values().contains("missing")) {
             Map.of("p50Ns", "p50", "p99Ns", "p99", "p999Ns", "p99.9", "maxNs", "max")
                     .forEach((name, point) -> {
-                        // Fork by fork on both sides: forks taken together have no median to compare with.
-                        final ForkMetric latency = SuiteValues.latency(row, point)::applyAsDouble;
+                        final ForkMetric latency = SuiteValues.latency(row, point);
                         final Summary ifHigher = ForkMetrics.over(
                                 row,
                                 fork -> latency.applyAsDouble(fork)
@@ -258,6 +268,7 @@ final class SuiteLines {
                 isFloor(params) ? "" : heading,
                 "",
                 values,
+                closed.flatMap(row -> CorrectedLatency.of(row, "p99")),
                 "",
                 Set.of(),
                 closed.map(row -> comparisons.get(row.key())),

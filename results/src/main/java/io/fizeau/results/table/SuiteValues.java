@@ -60,12 +60,8 @@ final class SuiteValues {
             case "p50Ns" -> latency(row, "p50");
             case "p99Ns" -> latency(row, "p99");
             case "p999Ns" -> latency(row, "p99.9");
-            // Both are the host's where it stops an end.
-            case "maxNs" -> row.isUndisturbedKnown() && !isOverLink(row) ? fork -> Double.NaN : latency(row, "max");
-            case "latenessP99Ns" ->
-                row.isUndisturbedKnown()
-                        ? fork -> Double.NaN
-                        : new Percentile("lateness", "p99").where(OpenLoopMetrics::isRateReached);
+            case "maxNs" -> latency(row, "max");
+            case "latenessP99Ns" -> new Percentile("lateness", "p99").where(OpenLoopMetrics::isRateReached);
             case "perSecond", "achievedPerSecond" -> ForkMetrics::perSecond;
             case "megabytesPerSecond" ->
                 fork -> ForkMetrics.perSecond(fork) * row.key().number("messageBytes") / 1e6;

@@ -47,7 +47,7 @@ final class SweepDocument {
                 Grid.Column.right("offered/s"),
                 Grid.Column.right("sent/s"),
                 Grid.Column.right("p50"),
-                Grid.Column.right("p99"),
+                Grid.Column.right(RunDocument.RAW_P99),
                 Grid.Column.right("p99.9"),
                 Grid.Column.right("late"),
                 Grid.Column.right("forks"),
@@ -105,7 +105,7 @@ final class SweepDocument {
     }
 
     private String legend() {
-        return "latency from when a message was due, median over forks; late: of the generator, p99; -: the rate was not kept;"
+        return "raw latency from when a message was due, median over forks; late: of the generator, p99; -: the rate was not kept;"
                 + " ~: uncertain, for " + RunDocument.WHY_UNCERTAIN
                 + " A rate holds when 99.5 % of what fell due was accepted, it left at the rate within 0.5 %,"
                 + " nothing promised was lost; INVALID: it may not be believed, see the note"

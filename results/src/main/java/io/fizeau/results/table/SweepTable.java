@@ -4,6 +4,7 @@ import io.fizeau.results.document.Answer;
 import io.fizeau.results.document.Answer.Records;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
 public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) implements Answer {
     private static final String CSV_HEADER = "label,complete,transport,regime,message_bytes,variant,offered_per_s,"
             + "sent_per_s,p50_ns,p99_ns,p999_ns,lateness_p99_ns,held,failed,unclear,holds,why,highest_held_per_s,"
-            + "lowest_failed_per_s,state,doubts,valid,reasons";
+            + "lowest_failed_per_s,state,doubts,valid,reasons,basis";
 
     private static final String RATE = "rate";
 
@@ -183,6 +184,7 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
         return new Fields()
                 .with("offeredPerSecond", point.ratePerSecond())
                 .with("sentPerSecond", point.achievedPerSecond())
+                .with("basis", Basis.RAW.label())
                 .with("p50Ns", point.p50Ns())
                 .with("p99Ns", point.p99Ns())
                 .with("p999Ns", point.p999Ns())

@@ -1,16 +1,12 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.document.Figures;
-import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkResult.ForkNoise;
-import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportEntry;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.validity.Validity.Finding;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -37,21 +33,16 @@ final class MachineRules {
 
     private static final Pattern RANGES = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
     private static final String SPIN = "spin";
-    private static final List<String> POINTS = List.of("p50", "p99");
-    /** Of two estimates that are both shown. */
-    private static final double MOST_DIFFERENCE = 1.25;
 
     private MachineRules() {}
 
     /** Noise is a warning: it moves the tail of a row, and hardly its median. */
     static Stream<Finding> noise(final Run run, final Row row) {
         final boolean isDatagrams = isOverDatagrams(run, row);
-        final boolean isUndisturbed = row.isUndisturbedKnown();
         final List<Map<String, Double>> forks = row.okForks().stream()
                 .map(ForkResult::noise)
                 .filter(noise -> !noise.iterations().isEmpty())
                 .map(noise -> tripped(noise, isDatagrams))
-                .map(gates -> isUndisturbed ? withoutHost(gates) : gates)
                 .toList();
         if (forks.stream().allMatch(Map::isEmpty)) {
             return Stream.empty();
@@ -66,50 +57,6 @@ final class MachineRules {
                         + gate.getValue().getCount() + " of " + Figures.counted(forks.size(), "fork"))
                 .collect(Collectors.joining("; "));
         return Stream.of(new Finding(false, "noise: " + text));
-    }
-
-    /** How sure the latencies without the stalls of the host are. */
-    static Stream<Finding> stalls(final Run run, final Row row) {
-        if (!row.isUndisturbedKnown()) {
-            return Stream.empty();
-        }
-        final List<ForkResult> measured =
-                row.okForks().stream().map(ForkResult::asMeasured).toList();
-        return POINTS.stream().flatMap(point -> stalls(row, measured, point));
-    }
-
-    private static Stream<Finding> stalls(final Row row, final List<ForkResult> measured, final String point) {
-        final Percentile percentile = Percentile.of(row, point);
-        final String name = JmhResult.UNDISTURBED + ':' + point;
-        final Summary shown = ForkMetrics.over(row, percentile);
-        final double netNs = ForkMetrics.over(row, fork -> ForkMetrics.merged(fork, name + ".net"))
-                .median();
-        final double measuredNs =
-                ForkMetrics.over(measured, percentile::applyAsDouble).median();
-        if (shown.isMedianUncertain() && measuredNs > MOST_DIFFERENCE * netNs) {
-            return Stream.of(new Finding(
-                    false,
-                    point + " is between " + Figures.duration(netNs) + ", less the stalls of the host, and "
-                            + Figures.duration(measuredNs) + ", as measured"));
-        }
-        final double coarseNs = ForkMetrics.over(row, fork -> {
-                    final double ofLongerNs = ForkMetrics.merged(fork, name + ".coarse");
-                    return Double.isNaN(ofLongerNs) ? percentile.applyAsDouble(fork) : ofLongerNs;
-                })
-                .median();
-        return Math.max(coarseNs, shown.median()) > MOST_DIFFERENCE * Math.min(coarseNs, shown.median())
-                ? Stream.of(new Finding(
-                        false,
-                        point + " depends on which stalls of the host count: it is " + Figures.duration(coarseNs)
-                                + " without the shorter ones"))
-                : Stream.empty();
-    }
-
-    /** What the host did is not in the latencies. */
-    private static Map<String, Double> withoutHost(final Map<String, Double> gates) {
-        final Map<String, Double> others = new LinkedHashMap<>(gates);
-        others.keySet().removeIf(text -> text.startsWith("steal") || text.startsWith("a hiccup"));
-        return others;
     }
 
     /** The limits that a fork passed, as texts with a place for the greatest value. */

@@ -1,7 +1,9 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.document.Figures;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -47,8 +49,8 @@ final class OpenLoopRules {
 
     /** A generator that is late measures itself, in those percentiles that are then uncertain. */
     static Stream<Finding> generator(final Run run, final Row row) {
-        // Without the stalls of the host, the generator has no part in the latencies.
-        if (!OpenLoopMetrics.isOpenLoop(row) || row.isUndisturbedKnown()) {
+        // Host stalls explain the schedule lag of a row that records them, and are reported separately.
+        if (!OpenLoopMetrics.isOpenLoop(row) || recordsStalls(row)) {
             return Stream.empty();
         }
         final List<OpenLoopMetrics.Lateness> late = row.okForks().stream()
@@ -113,6 +115,10 @@ final class OpenLoopRules {
                 isPromised, Figures.counted(count, "message") + ' ' + what + (isPromised ? ", " + promise : "")));
     }
 
+    private static boolean recordsStalls(final Row row) {
+        return ForkMetrics.over(row, StallMetrics::fraction).isPresent();
+    }
+
     private static boolean isMany(final List<?> forks, final Row row) {
         return forks.size() > ValidityRules.MANY_FORKS * row.okForks().size();
     }
@@ -140,9 +146,9 @@ final class OpenLoopRules {
                     .map(fork -> fork.entry().notes().getOrDefault("link.verdict", "it left no verdict"))
                     .filter(verdict -> !verdict.equals("ok"))
                     .distinct()
-                    // The latencies lack the stalls of the host, by which the link was late.
+                    // Host stalls also delay the emulator. They are part of a raw latency, and the row reports them.
                     .map(verdict -> new Finding(
-                            !(verdict.startsWith("the delay ") && row.isUndisturbedKnown()), "the link: " + verdict));
+                            !(verdict.startsWith("the delay ") && recordsStalls(row)), "the link: " + verdict));
             final Stream<Finding> remarks = Stream.concat(
                     remark(
                             linked,

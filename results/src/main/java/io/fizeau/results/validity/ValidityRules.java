@@ -2,11 +2,11 @@ package io.fizeau.results.validity;
 
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -36,6 +36,7 @@ public final class ValidityRules {
     /** What is asked of the forks that there are. */
     private static final List<ValidityRule> OF_FORKS = List.of(
             ValidityRules::content,
+            Invariant::findings,
             ValidityRules::iterations,
             ValidityRules::losses,
             LinkRules::verdict,
@@ -44,7 +45,7 @@ public final class ValidityRules {
             OpenLoopRules::ledger,
             MachineRules::spinningThreads,
             MachineRules::noise,
-            MachineRules::stalls,
+            TailWarning::findings,
             ValidityRules::warmUp,
             ValidityRules::steadiness);
 
@@ -69,7 +70,7 @@ public final class ValidityRules {
      */
     public static List<ValidityRule> ofSweep(final boolean failed) {
         return failed
-                ? List.of(MachineRules::spinningThreads, MachineRules::noise)
+                ? List.of(Invariant::findings, MachineRules::spinningThreads, MachineRules::noise)
                 : before(OF_FORKS, ValidityRules::failedForks);
     }
 
@@ -96,6 +97,7 @@ public final class ValidityRules {
                 ValidityRules::availability,
                 ValidityRules::conformance,
                 ValidityRules::failedForks,
+                Invariant::findings,
                 LinkRules::verdict,
                 OpenLoopRules::generator,
                 MachineRules::spinningThreads,
@@ -225,7 +227,11 @@ public final class ValidityRules {
             return Stream.empty();
         }
         final double[] drifts = row.okForks().stream()
-                .flatMap(f -> f.secondary(JmhResult.UNDISTURBED + ":p50").or(f::primary).stream())
+                .flatMap(
+                        f -> f
+                                .secondary(OpenLoopMetrics.isOpenLoop(row) ? "response:p50" : "service:p50")
+                                .or(f::primary)
+                                .stream())
                 .filter(data -> data.iterations().size() >= STEADY_MIN_ITERATIONS)
                 .mapToDouble(ForkData::secondHalfOverFirst)
                 .filter(Double::isFinite)

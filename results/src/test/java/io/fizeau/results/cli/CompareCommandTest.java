@@ -174,10 +174,10 @@ class CompareCommandTest {
         final String fast = "[[20000, 1950], [59000, 50]]";
         final List<Path> runs =
                 List.of(interleaved("base", fast), interleaved("candidate", fast, "[[20000, 120], [1e8, 3]]"));
-        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(2);
         assertThat(out.toString())
                 .containsPattern("p50 .*EQUIVALENT")
-                .containsPattern("p99 +59.0 us +~50.0 ms .*REGRESSED")
+                .containsPattern("p99 +59.0 us +~50.0 ms .*INCONCLUSIVE")
                 .contains("candidate: p99 is uncertain in 6 of 12 forks: too few messages");
     }
 
@@ -317,7 +317,7 @@ class CompareCommandTest {
                 .isEqualTo(
                         "run_base,run_candidate,benchmark,transport,message_bytes,rate,impair,params,metric,unit,better,base,"
                                 + "base_low,base_high,candidate,candidate_low,candidate_high,ratio,ratio_low,ratio_high,p,p_holm,rank_p,"
-                                + "cliffs_delta,detectable,n_base,n_candidate,design,verdict,reasons,benchmark_full");
+                                + "cliffs_delta,detectable,n_base,n_candidate,design,verdict,reasons,benchmark_full,basis");
         assertThat(lines).hasSize(1 + 3 * 12);
         assertThat(lines.get(1))
                 .startsWith("20260102T030405Z-generated-base,20260102T030405Z-generated-candidate,"

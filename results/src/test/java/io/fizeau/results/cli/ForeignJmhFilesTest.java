@@ -89,7 +89,7 @@ class ForeignJmhFilesTest {
         assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ");
         for (final String command : List.of("show", "history")) {
             execute(command, file, "--format", "csv");
-            assertThat(out.toString()).contains(",a.p.B.one\r\n").contains(",a.q.B.one\r\n");
+            assertThat(out.toString()).contains(",a.p.B.one,raw", ",a.q.B.one,raw");
         }
         execute("compare", file, temp.resolve("other.json"), "--format", "csv");
         assertThat(out.toString()).contains(",a.p.B.one\r\n").contains(",a.q.B.one\r\n");

@@ -281,22 +281,6 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldCompareAsMeasuredWithABuildThatRecordsNoStalls() {
-        final String undisturbed = "{\"score\": 10000, \"scoreUnit\": \"ns\", \"rawData\": [[10000]]}";
-        final List<Path> pair = pair((builder, isBase, round) -> builder.fork(
-                round,
-                RunFolderBuilder.CLOSED,
-                Map.of("transport", "tcp-nio"),
-                "sample",
-                "{\"score\": 1, \"scoreUnit\": \"ns/op\", \"rawDataHistogram\": [[[[20000, 2000]]]]}",
-                isBase ? "{}" : "{\"undisturbed\": " + undisturbed + ", \"undisturbed:p50\": " + undisturbed + "}"));
-        final RunComparison comparison = RunComparisons.of(side(pair.get(0)), side(pair.get(1)), options(false, "p50"));
-        assertThat(line(comparison, "p50").ratio().ratio()).isEqualTo(1);
-        assertThat(comparison.differences())
-                .contains(new ManifestDifference("latencies.undisturbed", "", "known, but compared as measured"));
-    }
-
-    @Test
     void shouldRefuseAnotherParameterUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "aeron-udp", "LOOPBACK");

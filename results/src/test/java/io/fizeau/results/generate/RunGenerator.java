@@ -257,7 +257,7 @@ public final class RunGenerator {
         secondary(json, "service:p90", "ns", medianNs * 1.2).append(",\n");
         secondary(json, "service:p99", "ns", medianNs * 2 * Math.exp(0.1 * random.nextGaussian()))
                 .append(",\n");
-        secondary(json, "service:max", "ns", medianNs * 40 * Math.exp(random.nextGaussian()))
+        secondary(json, "service:max", "ns", medianNs * 40 * Math.exp(Math.abs(random.nextGaussian())))
                 .append("\n        }\n    }\n]\n");
         return json.toString();
     }

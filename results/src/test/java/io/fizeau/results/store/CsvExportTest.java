@@ -49,10 +49,10 @@ class CsvExportTest {
         assertThat(heading(out, "forks"))
                 .isEqualTo(
                         "run,row,benchmark,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"
-                                + "uncertain");
+                                + "uncertain,basis");
         assertThat(heading(out, "percentiles"))
                 .isEqualTo(
-                        "run,row,benchmark,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid");
+                        "run,row,benchmark,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,basis");
         assertThat(heading(out, "edges")).isEqualTo("run,transport,message_bytes,held_per_s,failed_per_s,state,why");
         assertThat(out.resolve("colours.json")).content().contains("\"tcp-nio\"");
         try (Stream<Path> files = Files.list(out)) {
@@ -81,14 +81,14 @@ class CsvExportTest {
         assertThat(out.resolve("forks.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,tcp-nio,32,,,3,1,p50,ns,less,8001,true,false\r\n",
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,tcp-nio,32,,,3,1,p50,ns,less,8001,true,false,raw\r\n",
                         "20260103T101112Z-csv,1,RoundTripBenchmark.closed,udp?mtu=1400,32,,,1,0,p50,ns,less,8800,",
                         ",tcp-nio,32,10000,,2,0,p99,ns,less,12000.25,")
                 .doesNotContain("NaN", "E-", "null");
         assertThat(out.resolve("percentiles.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,tcp-nio,32,,,0,sample,50,8000,1020,true\r\n");
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,tcp-nio,32,,,0,sample,50,8000,1020,true,raw\r\n");
     }
 
     @Test

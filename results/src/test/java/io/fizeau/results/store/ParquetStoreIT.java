@@ -253,8 +253,8 @@ class ParquetStoreIT {
         final Path ledger = store.resolve("store.json");
         final String text = Files.readString(ledger);
 
-        Files.writeString(ledger, text.replace("fizeau.store/1", "fizeau.store/2"));
-        assertRefuses("has schema \"fizeau.store/2\"; this version reads \"fizeau.store/1\"", run);
+        Files.writeString(ledger, text.replace("fizeau.store/2", "fizeau.store/1"));
+        assertRefuses("has schema \"fizeau.store/1\"; this version reads \"fizeau.store/2\"", run);
         Files.writeString(ledger, text.substring(0, text.length() / 2));
         assertRefuses("is not JSON, or half a file", run);
         Files.delete(ledger);

@@ -10,7 +10,6 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,24 +180,6 @@ class SweepTableTest {
                 .isEqualTo(60_000);
         assertThat(curve.path("points").path(1).path("p99Ns").path("median").isNull())
                 .isTrue();
-    }
-
-    @Test
-    void shouldShowTheLatenciesByWhichItDecided() {
-        builder.figures(
-                0,
-                "OpenLoopBenchmark.offered",
-                Map.of("transport", "tcp-nio", "messageBytes", "32", "rate", "8000"),
-                8_000,
-                Map.of("response:p50", 20_000.0, "undisturbed", 9_000.0, "undisturbed:p50", 10_000.0));
-        assertThat(RunReader.read(builder.write()).rows())
-                .singleElement()
-                .satisfies(row -> assertThat(row.isUndisturbedKnown()).isTrue());
-
-        sweep("NO_LIMIT", 8_000, null, "");
-        assertThat(RunReader.read(builder.write()).rows())
-                .singleElement()
-                .satisfies(row -> assertThat(row.isUndisturbedKnown()).isFalse());
     }
 
     private SweepTable table() {

@@ -7,7 +7,6 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,42 +46,6 @@ class MachineRulesTest {
     void shouldWarnOfNoiseBeyondALimit(final String fork, final String server, final String host, final String text) {
         builder.closed(0, "tcp-nio", 8000).noise(fork, server, host);
         assertThat(first().remarks()).containsExactly("noise: " + text + " in 1 of 1 fork");
-    }
-
-    @Test
-    void shouldSayIfALatencyDependsOnWhichStallsCount() {
-        builder.figures(
-                0,
-                "RoundTripBenchmark.closed",
-                Map.of("transport", "tcp-nio"),
-                1,
-                Map.of(
-                        "undisturbed", 1000.0,
-                        "undisturbed:p50", 14_000.0,
-                        "undisturbed:p50.coarse", 14_500.0,
-                        "undisturbed:p99", 20_000.0,
-                        "undisturbed:p99.coarse", 50_000.0));
-        assertThat(first().remarks())
-                .containsExactly(
-                        "p99 depends on which stalls of the host count: it is 50.0 us without the shorter ones");
-    }
-
-    @Test
-    void shouldGiveTwoBoundsWhereNoMessageWasLeftAlone() {
-        builder.figures(
-                0,
-                "ConnectionBenchmark.setUp",
-                Map.of("transport", "tcp-nio"),
-                1,
-                Map.of(
-                        "undisturbed", 1000.0,
-                        "undisturbed:p50", 3_000_000.0,
-                        "undisturbed:p99.net", 5_000_000.0,
-                        "service:p50", 3_000_000.0,
-                        "service:p99", 9_000_000.0,
-                        "service:max", 9_500_000.0));
-        assertThat(first().remarks())
-                .containsExactly("p99 is between 5.00 ms, less the stalls of the host, and 9.00 ms, as measured");
     }
 
     @Test
@@ -208,7 +171,7 @@ class MachineRulesTest {
     }
 
     private RunFolderBuilder spinning(final String allowedCpus) {
-        return builder.closed(0, "tcp-nio", 8000)
+        return builder.closed(builder.manifest().get("forks").size(), "tcp-nio", 8000)
                 .note("clientWaits", "spin")
                 .note("serverWaits", "spin")
                 .note("allowedCpus", allowedCpus);

@@ -1,0 +1,28 @@
+package io.fizeau.results.metric;
+
+/** Whether a metric includes host stalls. */
+public enum Basis {
+    /** Includes host stalls. */
+    RAW("raw"),
+    /** Excludes host stalls. */
+    CORRECTED("stall-corrected");
+
+    /** The sentence that states the basis in the legend of a table. */
+    public static final String LEGEND = "Latencies are raw (host stalls included) unless labelled corrected.";
+
+    private final String label;
+
+    Basis(final String label) {
+        this.label = label;
+    }
+
+    /** Returns the basis of a metric or a latency distribution, given its name. */
+    public static Basis of(final String name) {
+        return name.startsWith(StallMetrics.CORRECTED) || name.equals(Measures.CORRECTED_P99) ? CORRECTED : RAW;
+    }
+
+    /** Returns the name used in tables, charts and exports. */
+    public String label() {
+        return label;
+    }
+}

@@ -1,0 +1,189 @@
+package io.fizeau.results.validity;
+
+import io.fizeau.results.document.Figures;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.validity.Validity.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A relation that holds for every correct result. A violation invalidates the row, whose values stay unchanged. */
+enum Invariant {
+    /** Percentiles do not decrease, in each fork and in the medians over forks. */
+    ORDERED_PERCENTILES("percentiles out of order"),
+    /** A duration or a count is at least as large as each of its parts. */
+    WHOLE_COVERS_PART("part exceeds whole"),
+    /** Incompressible payload does not arrive faster than the emulated link can carry it. */
+    LINK_RATE("link rate exceeded"),
+    /** A row has at most one successful fork in each planned round. {@link ValidityRules} reports missing forks. */
+    ONE_FORK_PER_ROUND("forks do not match rounds");
+
+    /** Covers the precision of histograms. */
+    private static final double HISTOGRAM_TOLERANCE = 1.002;
+
+    /** Covers the messages in flight at either end of a measured interval. */
+    private static final double IN_FLIGHT_TOLERANCE = 1.01;
+
+    /** Covers the initial burst that a token bucket allows. */
+    private static final double BURST_TOLERANCE = 1.05;
+
+    private static final String MAX = ":max";
+
+    /** With the other faults, the leader keeps responding while a node starts an election. */
+    private static final Set<String> OUTAGES = Set.of("leader-stops", "leader-cut-off");
+
+    private static final Pattern RATE = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
+    private static final Map<String, Double> MBIT_PER_UNIT = Map.of("", 1e-6, "k", 1e-3, "m", 1.0, "g", 1e3);
+
+    private final String text;
+
+    Invariant(final String text) {
+        this.text = text;
+    }
+
+    /** Returns the first violation of each invariant. Absent metrics violate nothing. */
+    static List<Violation> violations(final Run run, final Row row) {
+        final List<ForkResult> forks = row.okForks();
+        return Stream.of(
+                        Stream.concat(forks.stream().flatMap(Invariant::percentiles), displayedPercentiles(row)),
+                        forks.stream().flatMap(fork -> Stream.concat(durations(row, fork), counters(fork))),
+                        forks.stream().flatMap(Invariant::linkRate),
+                        rounds(run, row))
+                .flatMap(found -> found.findFirst().stream())
+                .toList();
+    }
+
+    static Stream<Finding> findings(final Run run, final Row row) {
+        return violations(run, row).stream()
+                .map(violation -> Finding.invalid(violation.invariant().text + ": " + violation.detail()));
+    }
+
+    private static Stream<Violation> percentiles(final ForkResult fork) {
+        return fork.result().stream()
+                .flatMap(result -> result.secondary().keySet().stream())
+                .filter(label -> label.endsWith(MAX))
+                .sorted()
+                .map(label -> label.substring(0, label.length() - MAX.length()))
+                .flatMap(latency -> ORDERED_PERCENTILES.ascending(
+                        fork,
+                        HISTOGRAM_TOLERANCE,
+                        Percentile.POINTS.stream()
+                                .map(point -> latency + ':' + point)
+                                .toList()));
+    }
+
+    /** Checks the medians, which can combine values from the JMH file with values from the histogram logs. */
+    private static Stream<Violation> displayedPercentiles(final Row row) {
+        return ORDERED_PERCENTILES.ascending(
+                point -> ForkMetrics.over(row, Percentile.of(row, point)).median(),
+                HISTOGRAM_TOLERANCE,
+                List.of("p50", "p99", "max"));
+    }
+
+    private static Stream<Violation> durations(final Row row, final ForkResult fork) {
+        final String raw = OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
+        final List<List<String>> chains = new ArrayList<>(List.of(
+                List.of(StallMetrics.CORRECTED + MAX, raw + MAX),
+                List.of("copy:max", "service:max"),
+                List.of("failover:gap", "failover:longest")));
+        // Missing messages have no service time, so they shift the ranks of the response times.
+        for (final String point : OpenLoopMetrics.missing(fork) == 0 ? Percentile.POINTS : List.of("max")) {
+            chains.add(List.of("flight:" + point, "service:" + point, "response:" + point));
+            chains.add(List.of(StallMetrics.CORRECTED_LOW + ':' + point, raw + ':' + point));
+        }
+        return Stream.concat(
+                chains.stream().flatMap(chain -> WHOLE_COVERS_PART.ascending(fork, HISTOGRAM_TOLERANCE, chain)),
+                OUTAGES.contains(row.key().param("fault"))
+                        ? WHOLE_COVERS_PART.ascending(
+                                fork, IN_FLIGHT_TOLERANCE, List.of("failover:detection", "failover:gap"))
+                        : Stream.empty());
+    }
+
+    private static Stream<Violation> counters(final ForkResult fork) {
+        final double due = OpenLoopMetrics.count(fork, "due");
+        final double accepted = OpenLoopMetrics.count(fork, "accepted");
+        final double outcomes = Stream.of("onTime", "late", "lost")
+                .mapToDouble(outcome -> OpenLoopMetrics.count(fork, outcome))
+                .sum();
+        if (accepted <= due && outcomes <= accepted) {
+            return Stream.empty();
+        }
+        return WHOLE_COVERS_PART.violation(
+                "ledger:accepted",
+                Math.round(due) + " messages scheduled, " + Math.round(accepted) + " accepted, " + Math.round(outcomes)
+                        + " on time, late or lost");
+    }
+
+    /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
+    private static Stream<Violation> linkRate(final ForkResult fork) {
+        final Matcher rate = RATE.matcher(fork.note("impairment"));
+        if (!rate.find()) {
+            return Stream.empty();
+        }
+        final double linkMbit =
+                Double.parseDouble(rate.group(1)) * MBIT_PER_UNIT.getOrDefault(rate.group(2), Double.NaN);
+        final double goodputMbit = ForkMetrics.secondary(fork, "goodput");
+        return goodputMbit > BURST_TOLERANCE * linkMbit
+                ? LINK_RATE.violation(
+                        "goodput",
+                        "goodput " + Figures.significant(goodputMbit) + " > " + Figures.significant(linkMbit)
+                                + " Mbit/s")
+                : Stream.empty();
+    }
+
+    private static Stream<Violation> rounds(final Run run, final Row row) {
+        final int planned = run.manifest().rounds().planned();
+        if (!run.hasManifest() || planned == 0 || run.manifest().sweep().isPresent()) {
+            return Stream.empty();
+        }
+        final List<ForkResult> forks = row.okForks();
+        final long rounds = forks.stream()
+                .mapToInt(fork -> fork.entry().round())
+                .filter(round -> round < planned)
+                .distinct()
+                .count();
+        return rounds == forks.size()
+                ? Stream.empty()
+                : ONE_FORK_PER_ROUND.violation(
+                        "forks", Figures.counted(forks.size(), "fork") + " in " + Figures.counted(rounds, "round"));
+    }
+
+    private Stream<Violation> ascending(final ForkResult fork, final double tolerance, final List<String> labels) {
+        return ascending(label -> ForkMetrics.merged(fork, label), tolerance, labels);
+    }
+
+    private Stream<Violation> ascending(
+            final ToDoubleFunction<String> durationNs, final double tolerance, final List<String> metrics) {
+        String previous = "";
+        double previousNs = Double.NaN;
+        for (final String metric : metrics) {
+            final double valueNs = durationNs.applyAsDouble(metric);
+            if (previousNs > tolerance * valueNs) {
+                return violation(
+                        previous,
+                        previous + ' ' + Figures.duration(previousNs) + " > " + metric + ' '
+                                + Figures.duration(valueNs));
+            }
+            if (!Double.isNaN(valueNs)) {
+                previous = metric;
+                previousNs = valueNs;
+            }
+        }
+        return Stream.empty();
+    }
+
+    private Stream<Violation> violation(final String metric, final String detail) {
+        return Stream.of(new Violation(this, metric, detail));
+    }
+}

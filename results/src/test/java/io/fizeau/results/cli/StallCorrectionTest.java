@@ -1,0 +1,175 @@
+package io.fizeau.results.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.metric.Basis;
+import io.fizeau.results.metric.CorrectedLatency;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import io.fizeau.results.table.FirstScreen;
+import io.fizeau.results.table.RunTable;
+import io.fizeau.results.table.SuiteLine;
+import io.fizeau.results.validity.TailWarning;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class StallCorrectionTest {
+    @TempDir
+    private Path temp;
+
+    private RunFolderBuilder builder;
+
+    @BeforeEach
+    void setUp() {
+        builder = new RunFolderBuilder(temp.resolve("run"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 125, 125 ns", "125, 100, 100 ns", "100, 126, 100 ns-126 ns", "126, 100, 126 ns-900 ns"})
+    void shouldGiveAPointOnlyIfBothEstimatesAgree(final double lowNs, final double highNs, final String expected) {
+        assertThat(CorrectedLatency.of(lowNs, highNs, 900).text()).isEqualTo(expected);
+    }
+
+    static Stream<Suite> suitesWithP99() {
+        return Suites.builtIn().stream().filter(suite -> suite.values().contains("p99Ns"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("suitesWithP99")
+    void shouldShowRawNextToCorrected(final Suite suite) {
+        final String benchmark = suite.benchmark() + (suite.benchmark().contains(".") ? "" : ".any");
+        final Path run = builder.transport("udp", "spinning")
+                .figures(0, benchmark, Map.of("transport", "udp"), 1, p99(100, 300, 900))
+                .write();
+        assertThat(List.of(execute("show", run), execute("show", run, "--full"), execute("show", run, "--why=udp")))
+                .allSatisfy(text -> assertThat(text)
+                        .containsPattern("raw p99 +corrected p99")
+                        .containsPattern("900 ns +100 ns-300 ns"));
+        assertThat(execute("show", run, "--format=csv")).contains(",raw,100,300,");
+    }
+
+    @Test
+    void shouldCompareCorrectedOnlyWhileEveryRowHasAPointValue() {
+        row("tcp-nio", round -> p99(200, 200, 400));
+        row("udp", round -> p99(100, 100 + round, 800 + round));
+        assertSecondRow(Basis.CORRECTED, Verdict.FASTER);
+        final RunTable table = RunTable.of(RunReader.read(builder.write()));
+        assertThat(new FirstScreen(table).forksNs(table.lines().get(0))).containsOnly(200);
+
+        row("shm", round -> p99(100, 300, 900));
+        assertSecondRow(Basis.RAW, Verdict.SLOWER);
+    }
+
+    @Test
+    void shouldCompareRawIfAFewForksHaveWideRanges() {
+        row("tcp-nio", round -> p99(200, 200, 400));
+        row("udp", round -> p99(100, round < 2 ? 800 : 100, 800 + round));
+        assertSecondRow(Basis.RAW, Verdict.SLOWER);
+    }
+
+    @Test
+    void shouldGiveNoVerdictFromTooFewEpisodes() {
+        row("tcp-nio", round -> p99(200, 200, 400));
+        // A fork omits a percentile with too few episodes.
+        row("udp", round -> Map.of("response:max", 2e7 + round, "corrected:max", 2e7, "corrected.low:max", 2e7));
+        assertSecondRow(Basis.RAW, Verdict.NO_VERDICT);
+        assertThat(execute("show", builder.write())).containsPattern("udp .*(~20.0 ms +){3}uncertain");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"110, true", "300, false"})
+    void shouldCompareRunsOnOneBasis(final double highNs, final boolean isCorrected) {
+        row("udp", round -> p99(100, 100, 900));
+        final Path base = builder.write();
+        builder = new RunFolderBuilder(temp.resolve("candidate"));
+        builder.manifest().put("label", "candidate");
+        row("udp", round -> p99(100, highNs, 800));
+        for (final String option : List.of("--all", "--metric=p99.corrected")) {
+            final String csv = execute("compare", base, builder.write(), "--format=csv", option);
+            assertThat(csv).contains(",p99,ns,less,900,");
+            assertThat(csv.contains(",stall-corrected")).isEqualTo(isCorrected);
+        }
+    }
+
+    @Test
+    void shouldWarnAboutTheCauseOfStalls() {
+        row("tcp-nio", round -> Map.of(StallMetrics.FRACTION, round < 2 ? 0.3 : 0.02, StallMetrics.OWN, 0.001));
+        row("udp", round -> Map.of(StallMetrics.FRACTION, 0.3, StallMetrics.DEPENDENT, 0.0));
+        row("shm", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.OWN, 0.2));
+        row("uds", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.DEPENDENT, round == 0 ? 1.0 : 0.0));
+        assertWarned(TailWarning.STALLS_FOLLOW_TRANSPORT, "udp");
+        assertWarned(TailWarning.OWN_THREADS, "shm");
+        assertWarned(TailWarning.DEPENDENT_STALLS, "uds");
+    }
+
+    @Test
+    void shouldWarnAtTheNoiseFloor() {
+        row("inproc", round -> p99(100, 100, 900));
+        row("shm", round -> p99(110, 120, 900));
+        row("udp", round -> p99(110, 400, 900));
+        assertWarned(TailWarning.NOISE_FLOOR, "shm");
+    }
+
+    private void assertWarned(final TailWarning warning, final String transport) {
+        final Run run = RunReader.read(builder.write());
+        assertThat(RunTable.of(run).lines())
+                .filteredOn(line -> line.remarks().contains(warning.text()))
+                .extracting(SuiteLine::transport)
+                .containsExactly(transport);
+        assertThat(execute("show", run.location()))
+                .containsIgnoringWhitespaces(transport + " (openloop): " + warning.text());
+    }
+
+    private void assertSecondRow(final Basis basis, final Verdict verdict) {
+        assertThat(RunTable.of(RunReader.read(builder.write())).lines().get(1).comparison())
+                .hasValueSatisfying(comparison -> {
+                    assertThat(comparison.basis()).isEqualTo(basis);
+                    assertThat(comparison.verdict()).isEqualTo(verdict);
+                });
+    }
+
+    private void row(final String transport, final IntFunction<Map<String, Double>> metricsOfRound) {
+        builder.transport(transport, "spinning");
+        for (int round = 0; round < Verdict.MIN_PAIRS; round++) {
+            builder.figures(
+                    round,
+                    "OpenLoopBenchmark.offered",
+                    Map.of("transport", transport, "rate", "1k"),
+                    1_000,
+                    metricsOfRound.apply(round));
+        }
+    }
+
+    private static Map<String, Double> p99(final double lowNs, final double highNs, final double rawNs) {
+        final Map<String, Double> metrics = new HashMap<>();
+        Map.of("response", rawNs, "service", rawNs, StallMetrics.CORRECTED, highNs, StallMetrics.CORRECTED_LOW, lowNs)
+                .forEach((latency, p99Ns) ->
+                        metrics.putAll(Map.of(latency + ":p50", 50.0, latency + ":p99", p99Ns, latency + ":max", 1e3)));
+        return metrics;
+    }
+
+    private static String execute(final Object... arguments) {
+        final StringWriter out = new StringWriter();
+        ResultsCommand.commandLine()
+                .setOut(new PrintWriter(out))
+                .execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+        return out.toString();
+    }
+}

@@ -1,0 +1,109 @@
+package io.fizeau.results.validity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.table.RunTable;
+import io.fizeau.results.table.SuiteLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class InvariantTest {
+    /** This reference run was measured by a build that subtracted host stalls from the failover gap. */
+    private static final String FAULTY_FAILOVER_COMMIT = "28a9c975c9";
+
+    @TempDir
+    private Path temp;
+
+    @ParameterizedTest
+    @CsvSource({
+        "ORDERED_PERCENTILES, response:p99, response:max",
+        "ORDERED_PERCENTILES, corrected:p50, corrected:max",
+        "WHOLE_COVERS_PART, service:p50, response:p50",
+        "WHOLE_COVERS_PART, corrected.low:p99, response:p99",
+        "WHOLE_COVERS_PART, failover:detection, failover:gap",
+        "WHOLE_COVERS_PART, ledger:accepted, ledger:due",
+        "LINK_RATE, goodput, unrelated"
+    })
+    void shouldInvalidateWithoutClamping(final Invariant invariant, final String metric, final String limit) {
+        final Run equal = run(Map.of(metric, 10.0, limit, 10.0));
+        assertThat(Validity.of(equal, equal.rows().get(0)).reasons()).isEmpty();
+
+        final Run run = run(Map.of(metric, 11.0, limit, 10.0));
+        final Row row = run.rows().get(0);
+        assertThat(Invariant.violations(run, row))
+                .extracting(Violation::invariant, Violation::metric)
+                .containsExactly(tuple(invariant, metric));
+        assertThat(Validity.of(run, row).isValid()).isFalse();
+        assertThat(ForkMetrics.merged(row.forks().get(0), metric)).isEqualTo(11);
+    }
+
+    @Test
+    void shouldRejectTwoForksInOneRound() {
+        final Run run = RunReader.read(new RunFolderBuilder(temp)
+                .closed(0, "udp", 100)
+                .closed(0, "udp", 100)
+                .write());
+        assertThat(Invariant.violations(run, run.rows().get(0)))
+                .extracting(Violation::invariant)
+                .containsExactly(Invariant.ONE_FORK_PER_ROUND);
+    }
+
+    @Test
+    void shouldStateTheRoundsThatHaveForks() {
+        final Run run = RunReader.read(new RunFolderBuilder(temp)
+                .closed(0, "udp", 100)
+                .closed(3, "udp", 100)
+                .rounds(6, 6)
+                .write());
+        assertThat(RunTable.of(run).document(true).title()).endsWith(", 2 rounds");
+    }
+
+    static List<Path> referenceRuns() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("reference"))) {
+            return files.filter(file -> file.toString().endsWith(".zip"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("referenceRuns")
+    void shouldHoldInEveryReferenceRun(final Path file) {
+        final Run run = RunReader.read(file);
+        final boolean isKnownFaulty = file.endsWith("failover.zip")
+                && run.manifest().build().getOrDefault("gitCommit", "").startsWith(FAULTY_FAILOVER_COMMIT);
+        assertThat(run.rows().stream()
+                        .flatMap(row -> Invariant.violations(run, row).stream())
+                        .map(Violation::metric)
+                        .distinct())
+                .isEqualTo(isKnownFaulty ? List.of("failover:detection") : List.of());
+        for (final SuiteLine line : RunTable.of(run).lines()) {
+            assertThat(Stream.of("p50Ns", "p99Ns", "p999Ns", "maxNs")
+                            .map(name -> line.value(name).median())
+                            .filter(Double::isFinite))
+                    .as("%s", line.key())
+                    .isSorted();
+        }
+    }
+
+    private Run run(final Map<String, Double> metrics) {
+        return RunReader.read(new RunFolderBuilder(temp)
+                .overLink(0, "Any.offered", Map.of("fault", "leader-stops", "impair", "delay=1ms:rate=10mbit"), metrics)
+                .write());
+    }
+}
