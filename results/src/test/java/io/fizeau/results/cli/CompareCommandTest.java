@@ -323,7 +323,7 @@ class CompareCommandTest {
                 .startsWith("20260102T030405Z-generated-base,20260102T030405Z-generated-candidate,"
                         + "RoundTripBenchmark.closed,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
                 .contains(",p50,ns,less,")
-                .endsWith(",10,10,PAIRED,REGRESSED,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
+                .endsWith(",10,10,PAIRED,REGRESSED,,io.fizeau.bench.suite.RoundTripBenchmark.closed,raw");
     }
 
     @Test

@@ -92,7 +92,7 @@ class ForeignJmhFilesTest {
             assertThat(out.toString()).contains(",a.p.B.one,raw", ",a.q.B.one,raw");
         }
         execute("compare", file, temp.resolve("other.json"), "--format", "csv");
-        assertThat(out.toString()).contains(",a.p.B.one\r\n").contains(",a.q.B.one\r\n");
+        assertThat(out.toString()).contains(",a.p.B.one,raw\r\n").contains(",a.q.B.one,raw\r\n");
     }
 
     @ParameterizedTest

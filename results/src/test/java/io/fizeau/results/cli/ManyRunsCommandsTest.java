@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.metric.Basis;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +33,8 @@ class ManyRunsCommandsTest {
         assertThat(execute("history", "--runs", runs.toString(), "--metric", "p50"))
                 .isZero();
         assertThat(out.toString())
-                .startsWith("p50 of RoundTripBenchmark.closed messageBytes=32 transport=tcp-nio\n\nstarted (UTC)")
+                .startsWith("p50 of RoundTripBenchmark.closed messageBytes=32 transport=tcp-nio\nbasis     "
+                        + Basis.LEGEND + "\n\nstarted (UTC)")
                 .contains("\n2026-01-10 00:00:00  r10  0123456789  8.01 us 8.01-8.01      2  yes\n")
                 .contains("\n-- WORSE +12.5 %: 8.01 us to 9.01 us, p = 0.005")
                 .endsWith("1 change found in 20 valid runs (E-divisive means; how sure: docs/history.md)\n");
