@@ -28,11 +28,6 @@ public record JmhResult(
         Metric primary,
         Map<String, Metric> secondary,
         Map<String, String> conditions) {
-    /** The label of the latencies without the stalls of the host: how many messages count. */
-    public static final String UNDISTURBED = "undisturbed";
-
-    /** The histogram log with the ages at which messages met a stall. */
-    public static final String CENSORED = "censored";
 
     static final String MODE = "jmh.mode";
     static final String JDK = "jmh.jdk";
