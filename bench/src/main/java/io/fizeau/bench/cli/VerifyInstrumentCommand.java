@@ -62,7 +62,7 @@ final class VerifyInstrumentCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description =
                     "do just these: clock, burn, stall, poisson-constant, poisson-exponential, window, unreachable,"
-                            + " slow-generator, spinners, stall-correction")
+                            + " slow-generator, spinners, sockperf-tcp, sockperf-udp, stall-correction")
     private List<String> only = new ArrayList<>();
 
     @Option(

@@ -32,6 +32,8 @@ public final class Experiments {
                             new UnreachableRate(),
                             new SlowGenerator(),
                             new TooManySpinners(),
+                            new SockperfCrossCheck("sockperf", Sockperf.Protocol.TCP, "tcp-nio"),
+                            new SockperfCrossCheck("sockperf", Sockperf.Protocol.UDP, "udp"),
                             new StallCorrectionExperiment(ValidationCase.select(List.of())),
                             new Gilbert()),
                     BadLink.all().stream())
