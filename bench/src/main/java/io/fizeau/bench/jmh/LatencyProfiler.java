@@ -73,6 +73,7 @@ public final class LatencyProfiler implements InternalProfiler {
     @Override
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
         LatencyFigures.take();
+        Allocation.takeForClient();
         startEpochMs = System.currentTimeMillis();
     }
 
@@ -96,6 +97,13 @@ public final class LatencyProfiler implements InternalProfiler {
                 rows.add(new ScalarResult(figure.label(), figure.value(), figure.unit(), figure.over()));
             }
         }
+        // JMH also calls profilers after a failed iteration, which has no primary result.
+        Allocation.takeForClient()
+                .filter(allocation -> !result.getRawPrimaryResults().isEmpty())
+                .map(allocation ->
+                        allocation.withoutSampleBuffer(result.getPrimaryResult(), benchmarkParams.getTimeUnit()))
+                .flatMap(allocation -> allocation.perMessage(LatencyFigures.CLIENT_ALLOCATION))
+                .ifPresent(rows::add);
         return rows;
     }
 

@@ -46,9 +46,10 @@ public final class ServerProfiler implements InternalProfiler {
         final double messages = figures.messages();
         final List<Result<?>> rows = new ArrayList<>(List.of(
                 new ScalarResult("server:messages", messages, "#", AggregationPolicy.SUM),
-                new ScalarResult(
-                        "server:alloc.norm", figures.allocatedBytes() / messages, "B/op", AggregationPolicy.AVG),
                 new ScalarResult("server:cpu.norm", figures.cpuNs() / messages, "ns/op", AggregationPolicy.AVG)));
+        new Allocation(figures.allocatedBytes(), figures.messages())
+                .perMessage("server:alloc.norm")
+                .ifPresent(rows::add);
         if (figures.polls() > 0) {
             rows.add(new ScalarResult(
                     "server:polls.useful",

@@ -49,6 +49,12 @@ public record ServerStatistics(
                 usefulPolls - earlier.usefulPolls);
     }
 
+    /** Returns these costs with the message counters of a later snapshot. */
+    public ServerStatistics withCountsOf(final ServerStatistics later) {
+        return new ServerStatistics(
+                later.messages, later.bytes, later.wrong, later.errors, cpuNs, allocatedBytes, polls, usefulPolls);
+    }
+
     /**
      * As one line.
      *

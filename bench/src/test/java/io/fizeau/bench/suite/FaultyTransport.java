@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.load.PassThroughLayer;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
@@ -15,12 +16,17 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
 
 /** The conformance kit's faulty transports, as a fork finds them: what the suites must notice. */
 public final class FaultyTransport implements Transport {
     private static final Map<Fault, MemoryTransport> NETWORKS = new EnumMap<>(Fault.class);
     private static final Option<Fault> FAULT = Option.choice("fault", Fault.class, Fault.NONE, "what goes wrong");
     private static final Option<Boolean> RELIABLE = Option.flag("reliable", true, "whether it promises to deliver");
+    private static final Option<Integer> ALLOCATE =
+            Option.integer("allocate", 0, 0, 1 << 20, "bytes that a layer allocates per send");
     private static final Transport CORRECT = new MemoryTransport(Fault.NONE);
 
     @Override
@@ -36,7 +42,7 @@ public final class FaultyTransport implements Transport {
     @Override
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(CORRECT.options());
-        options.addAll(List.of(FAULT, RELIABLE));
+        options.addAll(List.of(FAULT, RELIABLE, ALLOCATE));
         return options;
     }
 
@@ -58,7 +64,25 @@ public final class FaultyTransport implements Transport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return network(settings).open(settings, context);
+        final Node node = network(settings).open(settings, context);
+        final int bytes = settings.get(ALLOCATE);
+        return bytes == 0 ? node : new AllocatingLayer(bytes).wrap(settings, guarantees(settings), node, context);
+    }
+
+    private static final class AllocatingLayer extends PassThroughLayer {
+        private static final int ARRAY_HEADER_BYTES = 16;
+        private final int bytes;
+
+        AllocatingLayer(final int bytes) {
+            super("allocate");
+            this.bytes = bytes;
+        }
+
+        @Override
+        protected Consumer<DirectBuffer> newObserver() {
+            final AtomicReference<byte[]> sink = new AtomicReference<>();
+            return message -> sink.set(new byte[bytes - ARRAY_HEADER_BYTES]);
+        }
     }
 
     private static MemoryTransport network(final Settings settings) {

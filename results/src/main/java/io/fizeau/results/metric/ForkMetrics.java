@@ -141,9 +141,13 @@ public final class ForkMetrics {
      */
     public static double clientAllocation(final ForkResult fork) {
         final double byThreads = secondary(fork, CLIENT_ALLOCATION);
-        // The whole JVM's has the instrument's own in it: JMH's buffers, and histograms that are emptied and written
-        // out.
-        return Double.isNaN(byThreads) ? secondary(fork, JVM_ALLOCATION) : byThreads;
+        return Double.isNaN(byThreads) && !hasLoadGenerator(fork) ? secondary(fork, JVM_ALLOCATION) : byThreads;
+    }
+
+    /** Returns whether the fork ran a load generator, whose histograms and reports then dominate {@link #JVM_ALLOCATION}. */
+    static boolean hasLoadGenerator(final ForkResult fork) {
+        return Stream.of("client:cpu.norm", "server:messages", "balancing:mean")
+                .anyMatch(label -> fork.secondary(label).isPresent());
     }
 
     /**

@@ -119,7 +119,7 @@ public final class Measures {
                 .flatMap(fork -> fork.result().stream())
                 .flatMap(result -> result.secondary(label).stream())
                 .findFirst()
-                .map(metric -> new Measure(label, metric.unit(), direction(label), reading(label, metric.unit())));
+                .map(metric -> new Measure(label, metric.unit(), direction(row, label), reading(label, metric.unit())));
     }
 
     private static ForkMetric reading(final String label, final String unit) {
@@ -138,7 +138,11 @@ public final class Measures {
     }
 
     /** Which way a secondary metric is better, by its label. What is not known here describes, and gets no verdict. */
-    private static Direction direction(final String label) {
+    private static Direction direction(final Row row, final String label) {
+        if (label.equals(ForkMetrics.JVM_ALLOCATION)
+                && row.okForks().stream().anyMatch(ForkMetrics::hasLoadGenerator)) {
+            return Direction.NEITHER;
+        }
         if (label.equals("goodput")) {
             return Direction.MORE;
         }

@@ -58,6 +58,14 @@ class ForkMetricsTest {
                 .isEqualTo(0.5);
     }
 
+    @Test
+    void shouldNotFallBackToTheWholeJvmIfALoadGeneratorRan() {
+        final String secondary = """
+                {"gc.alloc.rate.norm": {"score": 1500, "scoreUnit": "B/op", "rawData": [[1500]]},
+                 "server:messages": {"score": 20, "scoreUnit": "#", "rawData": [[20]]}}""";
+        assertThat(ForkMetrics.clientAllocation(withSecondary(secondary))).isNaN();
+    }
+
     private ForkResult withSecondary(final String secondary) {
         return only(new RunFolderBuilder(temp)
                 .fork(
