@@ -5,7 +5,7 @@ import io.fizeau.bench.baseline.AeronEnd.AeronStreams;
 import io.fizeau.bench.baseline.BaselineServer.ServingRun;
 import io.fizeau.bench.baseline.BaselineTrial.OneWay;
 import io.fizeau.bench.baseline.Loop.LoopSettings;
-import io.fizeau.bench.load.MessageRing;
+import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,7 +26,8 @@ final class AeronOneWay {
     /** The near end. */
     static final class Client extends NearEnd implements OneWay {
         private final AeronStreams streams;
-        private final MessageRing ring;
+        private final RandomMessage randomMessage;
+        private final UnsafeBuffer message;
         private final int window;
         private final int burst;
         private final FragmentHandler onCredit;
@@ -41,7 +42,8 @@ final class AeronOneWay {
                 final SpinTimeout patience) {
             super(settings, end, patience);
             this.streams = streams;
-            this.ring = MessageRing.random(messageBytes);
+            this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
+            this.message = randomMessage.buffer();
             this.window = settings.window();
             this.burst = settings.burst(OFFERS_PER_DUTY);
             this.onCredit = (buffer, offset, length, header) -> acknowledged = BenchmarkFrame.sequence(buffer, offset);
@@ -75,9 +77,9 @@ final class AeronOneWay {
             final long first = sent;
             long sequence = first;
             for (final long last = first + burst; sequence < last; sequence++) {
-                final int offset = ring.offset(sequence);
-                frames.write(ring.buffer(), offset, sequence);
-                if (streams.publication.offer(ring.buffer(), offset, messageBytes) < 0) {
+                randomMessage.refresh();
+                frames.write(message, 0, sequence);
+                if (streams.publication.offer(message, 0, messageBytes) < 0) {
                     break;
                 }
             }

@@ -5,7 +5,7 @@ import io.fizeau.bench.baseline.BaselineServer.ServingRun;
 import io.fizeau.bench.baseline.BaselineTrial.OneWay;
 import io.fizeau.bench.baseline.Loop.LoopSettings;
 import io.fizeau.bench.baseline.TcpNioPingPong.TcpChannels;
-import io.fizeau.bench.load.MessageRing;
+import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
 import java.io.EOFException;
 import java.io.IOException;
@@ -34,7 +34,8 @@ final class TcpNioOneWay {
         private final SocketChannel channel;
         private final int window;
         private final int burst;
-        private final MessageRing ring;
+        private final RandomMessage randomMessage;
+        private final UnsafeBuffer message;
         private final ByteBuffer gathered;
         private final UnsafeBuffer gatheredView;
         private final ByteBuffer credits = ByteBuffer.allocateDirect(CREDITS_READ * CREDIT_BYTES);
@@ -49,7 +50,8 @@ final class TcpNioOneWay {
             this.window = settings.window();
             final int frameBytes = Frames.PREFIX_BYTES + messageBytes;
             this.burst = settings.burst(Math.max(1, GATHERED_BYTES / frameBytes));
-            this.ring = MessageRing.random(messageBytes);
+            this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
+            this.message = randomMessage.buffer();
             this.gathered = ByteBuffer.allocateDirect(burst * frameBytes).limit(0);
             this.gatheredView = new UnsafeBuffer(gathered);
         }
@@ -96,10 +98,10 @@ final class TcpNioOneWay {
         private void gather() {
             int position = 0;
             for (long sequence = sent, end = sent + burst; sequence < end; sequence++) {
-                final int offset = ring.offset(sequence);
-                frames.write(ring.buffer(), offset, sequence);
+                randomMessage.refresh();
+                frames.write(message, 0, sequence);
                 gatheredView.putInt(position, messageBytes, ByteOrder.LITTLE_ENDIAN);
-                gatheredView.putBytes(position + Frames.PREFIX_BYTES, ring.buffer(), offset, messageBytes);
+                gatheredView.putBytes(position + Frames.PREFIX_BYTES, message, 0, messageBytes);
                 position += Frames.PREFIX_BYTES + messageBytes;
             }
             sent += burst;

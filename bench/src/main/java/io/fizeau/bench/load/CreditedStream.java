@@ -17,6 +17,7 @@ import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -45,7 +46,8 @@ public final class CreditedStream implements AutoCloseable {
     private static final VarHandle ACKNOWLEDGED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "acknowledged", VarHandle.class, CreditedStream.class, long.class);
 
-    private MessageRing ring; // replaced by the stream's thread between phases
+    private final RandomMessage randomMessage;
+    private UnsafeBuffer[] messages; // as many as a power of two
     private final MessageContent content = new MessageContent();
     private final ControlChannel link;
     private final Connection connection;
@@ -84,7 +86,8 @@ public final class CreditedStream implements AutoCloseable {
      */
     public CreditedStream(final ClientEnd end) {
         this.messageBytes = end.settings().messageBytes();
-        this.ring = MessageRing.random(messageBytes);
+        this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
+        this.messages = new UnsafeBuffer[] {randomMessage.buffer()};
         this.run = end.run();
         this.maxWindow = Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
         this.window = maxWindow;
@@ -125,7 +128,13 @@ public final class CreditedStream implements AutoCloseable {
      * @param contents each for a message, in turn: as many as a power of two. The header of a message takes the place of the first bytes.
      */
     public void carry(final List<byte[]> contents) {
-        ring = MessageRing.of(contents, messageBytes);
+        messages = contents.stream()
+                .map(content -> {
+                    final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
+                    message.putBytes(0, content, 0, messageBytes);
+                    return message;
+                })
+                .toArray(UnsafeBuffer[]::new);
     }
 
     private static int burst(final int window) {
@@ -228,21 +237,27 @@ public final class CreditedStream implements AutoCloseable {
         connection.close();
     }
 
-    /** The hot loop: no clock, no shared write, only the header is written. */
+    /** The hot loop: no clock, no shared write. */
     private SendStatus send(final long limit) {
         if (isContentFilled) {
             return sendFilled(limit);
         }
-        final MessageRing slots = ring;
-        final UnsafeBuffer buffer = slots.buffer();
+        final UnsafeBuffer[] contents = messages;
+        final int mask = contents.length - 1;
+        UnsafeBuffer message = contents[0]; // mostly the only one, which needs no look-up
         SendStatus status = SendStatus.ACCEPTED;
         long sequence = nextSequence;
         while (sequence < limit) {
-            final int offset = slots.offset(sequence);
-            BenchmarkFrame.writeHeader(buffer, offset, run, phase, sequence, 0, messageBytes);
-            status = connection.send(buffer, offset, messageBytes);
+            if (mask > 0) {
+                message = contents[(int) sequence & mask];
+            }
+            BenchmarkFrame.writeHeader(message, 0, run, phase, sequence, 0, messageBytes);
+            status = connection.send(message, 0, messageBytes);
             if (status != SendStatus.ACCEPTED) {
                 break;
+            }
+            if (mask == 0) {
+                randomMessage.refresh();
             }
             sequence++;
         }
@@ -251,7 +266,7 @@ public final class CreditedStream implements AutoCloseable {
     }
 
     private SendStatus sendFilled(final long limit) {
-        final UnsafeBuffer message = ring.buffer();
+        final UnsafeBuffer message = messages[0];
         while (nextSequence < limit) {
             BenchmarkFrame.writeHeader(message, 0, run, phase, nextSequence, 0, messageBytes);
             content.fill(message, 0);

@@ -8,9 +8,9 @@ import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A send buffer whose payload is incompressible and never repeats. Request-response generators call {@link #refresh()} after a send,
- * so that the work overlaps the message's flight and the next send reads from the CPU cache. Streams have no such idle time, and use
- * {@link MessageRing}. Used by one thread at a time.
+ * A send buffer whose payload is incompressible and never repeats. Load generators call {@link #refresh()} after a send,
+ * so that the work overlaps the message's flight and the next send reads from the CPU cache. A ring of pre-generated messages
+ * that exceeds compression windows misses the L2 cache, and costs more. Used by one thread at a time.
  */
 public final class RandomMessage {
     private final UnsafeBuffer buffer;
