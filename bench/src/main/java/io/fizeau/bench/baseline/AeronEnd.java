@@ -11,6 +11,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.fizeau.bench.baseline.BaselineServer.Serving;
 import io.fizeau.bench.baseline.BaselineServer.ServingRun;
 import io.fizeau.bench.baseline.Loop.LoopSettings;
+import io.fizeau.bench.fixture.TrialTransport;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AeronEnd implements AutoCloseable {
     private static final int MTU_BYTES = 1408;
-    private static final int ONE_WAY_MTU_BYTES = 8192;
     private static final int IPC_MTU_BYTES = 65_504;
     private static final int TERM_BYTES = 1 << 20;
 
@@ -191,7 +191,7 @@ final class AeronEnd implements AutoCloseable {
         if (loop == Loop.AERON_IPC) {
             return IPC_MTU_BYTES;
         }
-        return isOneWay ? ONE_WAY_MTU_BYTES : MTU_BYTES;
+        return isOneWay ? TrialTransport.LOOPBACK_BATCH_BYTES : MTU_BYTES;
     }
 
     /**

@@ -5,6 +5,7 @@ import io.fizeau.bench.baseline.BaselineServer.ServingRun;
 import io.fizeau.bench.baseline.BaselineTrial.OneWay;
 import io.fizeau.bench.baseline.Loop.LoopSettings;
 import io.fizeau.bench.baseline.TcpNioPingPong.TcpChannels;
+import io.fizeau.bench.fixture.TrialTransport;
 import io.fizeau.bench.load.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
 import java.io.EOFException;
@@ -15,11 +16,10 @@ import java.nio.channels.SocketChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One way over a socket channel: frames are gathered into 64 KiB, or written one by one; the receiver reads as much as there is
+ * One way over a socket channel: frames are written in batches, or written one by one; the receiver reads as much as there is
  * and checks the frames where they lie. A credit is a frame without content whose sequence says how many messages have arrived.
  */
 final class TcpNioOneWay {
-    private static final int GATHERED_BYTES = 64 << 10;
     private static final int RECEIVE_BYTES = 256 << 10;
     private static final int CREDIT_BYTES = Frames.PREFIX_BYTES + BenchmarkFrame.HEADER_BYTES;
     private static final int CREDITS_READ = 64;
@@ -49,7 +49,7 @@ final class TcpNioOneWay {
             this.channel = channel;
             this.window = settings.window();
             final int frameBytes = Frames.PREFIX_BYTES + messageBytes;
-            this.burst = settings.burst(Math.max(1, GATHERED_BYTES / frameBytes));
+            this.burst = settings.burst(Math.max(1, TrialTransport.LOOPBACK_BATCH_BYTES / frameBytes));
             this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
             this.message = randomMessage.buffer();
             this.gathered = ByteBuffer.allocateDirect(burst * frameBytes).limit(0);

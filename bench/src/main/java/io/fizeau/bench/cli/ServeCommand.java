@@ -111,7 +111,10 @@ final class ServeCommand implements Callable<Integer> {
                 transport,
                 address,
                 ServerSettings.measuring(
-                        placement.server(), allowed, transport.settings().get(CommonOptions.SENDS)),
+                                placement.server(),
+                                allowed,
+                                transport.settings().get(CommonOptions.SENDS))
+                        .withSpareCpus(placement.serverSpare(allowed)),
                 errors,
                 why -> {
                     failure.compareAndSet(null, why);

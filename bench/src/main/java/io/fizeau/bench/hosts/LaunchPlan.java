@@ -34,8 +34,11 @@ record LaunchPlan(List<TransportSpec> transports, List<String> addresses) {
     static final int SERVER = 1;
 
     /** The options that benchmarks add to the user's spec. */
-    private static final Set<String> HARNESS_OPTIONS =
-            Set.of(CommonOptions.SENDS.name(), CommonOptions.DRIVING.name(), "connectTimeout");
+    private static final Set<String> HARNESS_OPTIONS = Set.of(
+            CommonOptions.SENDS.name(),
+            CommonOptions.GATHER_BYTES.name(),
+            CommonOptions.DRIVING.name(),
+            "connectTimeout");
 
     private static final String IN_MEMORY = "-";
 

@@ -8,8 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * On which processors the measuring thread and the serving thread run.
@@ -73,6 +77,42 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
     /** Pins the calling thread to the client's processor. {@return where it runs now, or why it is not pinned} */
     public String pinClient() {
         return text(client, client.isPresent() ? CpuAffinity.set(CpuSet.of(client.getAsInt())) : "");
+    }
+
+    /** Returns the CPUs for the client's driver threads, best first; none if the client is not pinned. */
+    public List<Integer> clientSpare(final CpuSet allowed) {
+        return spare(true, allowed, CpuPlacement::siblings);
+    }
+
+    /** Returns the CPUs for the server's driver threads, disjoint from the client's; none if the server is not pinned. */
+    public List<Integer> serverSpare(final CpuSet allowed) {
+        return spare(false, allowed, CpuPlacement::siblings);
+    }
+
+    /** Prefers unused cores, then their SMT siblings, then the siblings of client and server. CPU 0 is last in its group. */
+    List<Integer> spare(final boolean isClient, final CpuSet allowed, final IntFunction<CpuSet> coreOf) {
+        if ((isClient ? client : server).isEmpty()) {
+            return List.of();
+        }
+        final List<Integer> pinned =
+                IntStream.concat(client.stream(), server.stream()).boxed().toList();
+        final List<CpuSet> pinnedCores = pinned.stream().map(coreOf::apply).toList();
+        final Set<CpuSet> seen = new HashSet<>();
+        final Map<Integer, Integer> ranks = new TreeMap<>();
+        for (final int cpu : allowed.toArray()) {
+            final CpuSet core = coreOf.apply(cpu);
+            if (!pinned.contains(cpu)) {
+                ranks.put(cpu, pinnedCores.contains(core) ? 2 : seen.add(core) ? 0 : 1);
+            }
+        }
+        final List<Integer> ordered = ranks.entrySet().stream()
+                .sorted(Map.Entry.<Integer, Integer>comparingByValue().thenComparing(entry -> entry.getKey() == 0))
+                .map(Map.Entry::getKey)
+                .toList();
+        return IntStream.range(0, ordered.size())
+                .filter(i -> pinned.size() == 1 || i % 2 == (isClient ? 0 : 1))
+                .mapToObj(ordered::get)
+                .toList();
     }
 
     private static OptionalInt given(

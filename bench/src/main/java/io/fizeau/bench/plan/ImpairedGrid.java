@@ -5,6 +5,7 @@ import io.fizeau.bench.protocol.WireProtocol;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Suites;
+import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -180,8 +181,8 @@ final class ImpairedGrid {
     private static List<Cell> few(final String benchmark, final ConfiguredTransport transport, final boolean isQuick) {
         final boolean isBest = isBest(transport);
         final boolean isReliable = transport.guarantees().has(Guarantee.RELIABLE);
-        final boolean hasWindow = transport.transport().options().stream()
-                .anyMatch(option -> option.name().equals("window"));
+        final boolean hasWindow =
+                transport.transport() instanceof DatagramTransport datagrams && datagrams.isWindowed();
         final List<Cell> cells = new ArrayList<>();
         if (isOf(Suites.BLACKOUT, benchmark)) {
             addIf(!isQuick && isBest, cells, LONG);

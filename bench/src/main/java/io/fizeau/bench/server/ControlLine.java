@@ -41,6 +41,7 @@ public final class ControlLine {
     static final String COUNTERS = "counters";
     static final String TRACES = "traces";
     static final String STALLS = "stalls";
+    static final String NOTES = "notes";
     static final String MEMORY = "memory";
     private static final String HEAP = "heapBytes";
     private static final String OUTSIDE = "outsideBytes";
@@ -74,6 +75,7 @@ public final class ControlLine {
                 yield "";
             }
             case NOISE_END -> noise.end();
+            case NOTES -> JsonLine.of(server.notes());
             case MANIFEST -> JsonLine.of(JvmManifest.read());
             case COUNTERS -> text(CountsDatagrams.ofThisProcess());
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");

@@ -34,6 +34,11 @@ public interface Server extends PeerWatch, AutoCloseable {
      */
     Map<String, String> notes();
 
+    /** Returns up-to-date {@link #notes()}, which include threads started for connections. May block to ask the server. */
+    default Map<String, String> currentNotes() {
+        return notes();
+    }
+
     /**
      * The process it runs in, where that is known and is on this host.
      *

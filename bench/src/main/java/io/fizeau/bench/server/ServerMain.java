@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The main class of the server process that a benchmark starts. It serves until its standard input ends, which is when the parent
@@ -38,15 +39,23 @@ public final class ServerMain {
      * Serves one transport.
      *
      * @param args the spec string, the address to bind ({@code auto} for a free one on this host), the serving thread's
-     *     processor or {@code none}, the allowed processors, the waiting, the service time.
+     *     processor or {@code none}, the allowed processors, the waiting, the service time, then any CPUs for driver threads.
      */
     public static void main(final String[] args) {
         run(() -> {
+            // This resets the inherited CPU affinity, from which transports may derive defaults when they are loaded.
+            final ServerSettings settings = settings(args[2], args[3], args[4], args[5]);
+            final List<Integer> spare =
+                    Stream.of(args).skip(6).map(Integer::valueOf).toList();
             final ConfiguredTransport transport = Transports.installed().resolve(args[0]);
             final Address bind =
                     args[1].equals(CpuPlacement.AUTO) ? transport.loopbackAddress() : Address.parse(args[1]);
             return new ServerThread(
-                    transport, bind, settings(args[2], args[3], args[4], args[5]), error -> {}, ServerMain::fail);
+                    transport,
+                    bind,
+                    spare.isEmpty() ? settings : settings.withSpareCpus(spare),
+                    error -> {},
+                    ServerMain::fail);
         });
     }
 
@@ -83,6 +92,7 @@ public final class ServerMain {
     static List<String> arguments(final String spec, final String bind, final ServerSettings settings) {
         final List<String> arguments = new ArrayList<>(List.of(spec, bind));
         arguments.addAll(arguments(settings));
+        settings.spareCpus().forEach(cpu -> arguments.add(cpu.toString()));
         return arguments;
     }
 
@@ -114,7 +124,9 @@ public final class ServerMain {
             final CpuSet here = CpuAffinity.allowed();
             final Sends sends = Idle.valueOf(idle) == Idle.SPIN ? Sends.EACH : Sends.GATHERED;
             final CpuPlacement own = CpuPlacement.choose(CpuPlacement.NONE, CpuPlacement.AUTO, here);
-            return ServerSettings.measuring(own.server(), here, sends).working(service);
+            return ServerSettings.measuring(own.server(), here, sends)
+                    .working(service)
+                    .withSpareCpus(own.serverSpare(here));
         }
         final CpuSet allowed = CpuSet.parse(allowedText);
         // The process was started by a thread that may have been pinned: what starts from here on is not.

@@ -197,6 +197,11 @@ public final class ServerProcess implements Server {
     }
 
     @Override
+    public synchronized Map<String, String> currentNotes() {
+        return ask(ControlLine.NOTES).map(JsonLine::parse).orElseGet(this::notes);
+    }
+
+    @Override
     public Map<String, String> notes() {
         return Collections.unmodifiableMap(notes);
     }

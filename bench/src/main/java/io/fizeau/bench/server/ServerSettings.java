@@ -24,12 +24,18 @@ import java.util.function.Consumer;
  * @param allowed where all other threads may run, which undoes the pinning inherited from whoever starts the server.
  * @param idle how the thread that polls the node waits, while somebody is connected and for a second after that.
  * @param service how long it works on each message, as {@link io.fizeau.bench.load.ServiceTime} reads it.
+ * @param spareCpus the CPUs for the transport's driver threads, best first.
  */
-public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String service) {
+public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String service, List<Integer> spareCpus) {
     private static final String NO_SERVICE = "none";
 
     /** The client's and the server's: with fewer processors they must take turns. */
     private static final int SPINNING_THREADS = 2;
+
+    /** Creates settings that leave driver threads unpinned. */
+    public ServerSettings(final OptionalInt cpu, final CpuSet allowed, final Idle idle, final String service) {
+        this(cpu, allowed, idle, service, List.of());
+    }
 
     /** A server that answers at once. */
     public ServerSettings(final OptionalInt cpu, final CpuSet allowed, final Idle idle) {
@@ -53,7 +59,12 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
      * @param newService as {@link io.fizeau.bench.load.ServiceTime} reads it.
      */
     public ServerSettings working(final String newService) {
-        return new ServerSettings(cpu, allowed, idle, newService);
+        return new ServerSettings(cpu, allowed, idle, newService, spareCpus);
+    }
+
+    /** Returns these settings with CPUs for the transport's driver threads, best first. */
+    public ServerSettings withSpareCpus(final List<Integer> cpus) {
+        return new ServerSettings(cpu, allowed, idle, service, List.copyOf(cpus));
     }
 
     /** Traces on their way from a server process to the one that measures: in a directory that is there for a moment. Stateless. */

@@ -5,8 +5,9 @@ import io.fizeau.bench.load.EchoHandler.EchoCounts;
 import io.fizeau.bench.load.ServiceTime;
 import io.fizeau.bench.pin.CpuPlacement;
 import io.fizeau.bench.pin.CpuSet;
+import io.fizeau.bench.pin.DriverCpus;
 import io.fizeau.bench.pin.PinnedThreads;
-import io.fizeau.bench.pin.PinnedThreads.MediaDriverThreads;
+import io.fizeau.bench.pin.TransportNotes;
 import io.fizeau.bench.server.ServerStatistics.PollCounter;
 import io.fizeau.bench.stall.StallDetector;
 import io.fizeau.bench.stall.StallLog;
@@ -72,7 +73,6 @@ public final class ServerThread implements Server {
     private final EchoHandler responder;
     private final @Nullable Thread poller;
     private final Idle transportIdle;
-    private final Map<String, String> driverNotes;
     private final Set<PollCounter> pollCounters = ConcurrentHashMap.newKeySet();
     private final AtomicLong endedPolls = new AtomicLong();
     private final AtomicLong endedUsefulPolls = new AtomicLong();
@@ -110,7 +110,10 @@ public final class ServerThread implements Server {
         this.told = told;
         this.failed = failed;
         this.transportIdle = transport.settings().get(CommonOptions.IDLE);
-        this.threads = new PinnedThreads("server", isOwn ? serving : settings.allowed());
+        this.threads = new PinnedThreads(
+                "server",
+                isOwn ? serving : settings.allowed(),
+                new DriverCpus(settings.spareCpus(), settings.allowed()));
         this.isBlocking = transport.guarantees().has(Guarantee.BLOCKING_DELIVERY);
         this.isSentConcurrently = transport.guarantees().has(Guarantee.CONCURRENT_SEND);
         this.isPolledPerConnection = !isOwn && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
@@ -125,7 +128,6 @@ public final class ServerThread implements Server {
             node.close();
             throw e;
         }
-        this.driverNotes = MediaDriverThreads.notes("server", transport, threads);
         this.poller = isOwn ? null : threads.newThread(this::serve, serving);
         if (poller != null) {
             poller.start();
@@ -183,7 +185,7 @@ public final class ServerThread implements Server {
         notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinTrouble()));
         notes.put("serverDriving", listener.driving().name().toLowerCase(Locale.ROOT));
         notes.put("serverWaits", waits());
-        notes.putAll(driverNotes);
+        notes.putAll(TransportNotes.of("server", transport, threads));
         return notes;
     }
 

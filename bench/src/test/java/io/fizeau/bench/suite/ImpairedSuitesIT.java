@@ -78,7 +78,8 @@ class ImpairedSuitesIT {
                 .isPositive();
         assertThat(rows).containsKeys("service:p50", "hit.estimated:count", "theory:extra.tail");
         assertThat(rows).doesNotContainKey("tcp:RetransSegs");
-        assertThat(note("option.window")).isEqualTo("131072");
+        assertThat(note("clientSettings")).contains("window=131072");
+        assertThat(note("serverSettings")).contains("window=131072");
     }
 
     @Test

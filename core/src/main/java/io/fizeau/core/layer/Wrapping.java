@@ -6,6 +6,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Queue;
@@ -196,7 +197,8 @@ record Wrapping(
 
         private synchronized @Nullable Thread start() {
             if (thread == null && !isClosed) {
-                final Thread made = context.threads().newThread(this::run);
+                final Thread made =
+                        context.threads(ThreadRole.worker("handshake")).newThread(this::run);
                 made.start();
                 thread = made;
             }

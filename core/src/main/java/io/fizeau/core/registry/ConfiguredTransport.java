@@ -2,14 +2,17 @@ package io.fizeau.core.registry;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.TransportSpec.SpecPart;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.Transport;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -70,6 +73,35 @@ public final class ConfiguredTransport {
             guarantees = layer.layer.guarantees(layer.settings, guarantees);
         }
         return guarantees;
+    }
+
+    /** Returns the transport's resolved options in this process, with the batch size and driver mode of the whole stack. */
+    public EffectiveSettings effectiveSettings() {
+        final List<EffectiveSettings> stack = effectiveStack();
+        final EffectiveSettings outermost = stack.get(layers.size());
+        return new EffectiveSettings(stack.get(0).options(), outermost.batchBytes(), outermost.driverMode());
+    }
+
+    /** Returns a spec that states the effective value, in this process, of every option of the transport and its layers. */
+    public TransportSpec effectiveSpec() {
+        final List<EffectiveSettings> stack = effectiveStack();
+        final List<SpecPart> parts = new ArrayList<>();
+        for (int i = 0; i < layers.size(); i++) {
+            parts.add(new SpecPart(
+                    spec.layers().get(i).name(), stack.get(i + 1).options().texts()));
+        }
+        return new TransportSpec(
+                new SpecPart(spec.transport().name(), stack.get(0).options().texts()), parts);
+    }
+
+    private List<EffectiveSettings> effectiveStack() {
+        final List<EffectiveSettings> stack = new ArrayList<>(List.of(transport.effectiveSettings(settings)));
+        Guarantees below = transport.guarantees(settings);
+        for (final ConfiguredLayer layer : layers) {
+            stack.add(layer.layer.effectiveSettings(layer.settings, below, stack.get(stack.size() - 1)));
+            below = layer.layer.guarantees(layer.settings, below);
+        }
+        return stack;
     }
 
     /**

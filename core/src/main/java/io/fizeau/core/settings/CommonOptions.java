@@ -1,6 +1,7 @@
 package io.fizeau.core.settings;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 /** The options that every transport has. What they mean is fixed here, so that a spec string reads the same for all. */
 public final class CommonOptions {
@@ -19,9 +20,37 @@ public final class CommonOptions {
     public static final Option<Idle> IDLE = Option.choice(
             "idle", Idle.class, Idle.BACKOFF, "how the transport's own threads wait when there is nothing to do");
 
-    private static final List<Option<?>> ALL = List.of(DRIVING, SENDS, IDLE);
+    /** The batch size. Datagram and HTTP transports apply it only if it is given: see {@link #requestedBatchBytes}. */
+    public static final Option<Integer> GATHER_BYTES = Option.bytes(
+            "gatherBytes",
+            64 << 10,
+            1 << 10,
+            16 << 20,
+            "with sends=gathered, the batch size of a write; if given, also of a datagram or HTTP request");
+
+    /** How much data should be in flight on the path, for transports with a static flow control window. */
+    public static final Option<Integer> PATH_BYTES = Option.bytes(
+            "pathBytes",
+            0,
+            0,
+            1 << 30,
+            "bandwidth-delay product of the path plus headroom, 0 if unknown; the default window of aeron-udp");
+
+    private static final List<Option<?>> ALL = List.of(DRIVING, SENDS, GATHER_BYTES, PATH_BYTES, IDLE);
 
     private CommonOptions() {}
+
+    /** Returns the batch size in bytes, or 0 if each message is sent at once. */
+    public static int batchBytes(final Settings settings) {
+        return settings.get(SENDS) == Sends.GATHERED ? settings.get(GATHER_BYTES) : 0;
+    }
+
+    /** Returns the batch size in bytes if messages are batched and the spec states a size, otherwise empty. */
+    public static OptionalInt requestedBatchBytes(final Settings settings) {
+        return settings.get(SENDS) == Sends.GATHERED && settings.isGiven(GATHER_BYTES)
+                ? OptionalInt.of(settings.get(GATHER_BYTES))
+                : OptionalInt.empty();
+    }
 
     /**
      * All of them.

@@ -231,7 +231,7 @@ public final class Option<T> {
         return name;
     }
 
-    private static String format(final Object value) {
+    static String format(final Object value) {
         if (value instanceof Enum<?> constant) {
             return spelling(constant);
         }

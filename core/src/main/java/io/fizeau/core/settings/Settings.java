@@ -68,6 +68,16 @@ public final class Settings {
     }
 
     /**
+     * Returns these settings with a derived value for an option, unless the option was given.
+     *
+     * @param <T> the option's type.
+     * @throws TransportException if the value is outside the option's limits.
+     */
+    public <T> Settings withDefault(final Option<T> option, final T value) {
+        return isGiven(option) ? this : with(option, Option.format(value));
+    }
+
+    /**
      * Whether the user set an option, or its default holds.
      *
      * @return true if it was given.
@@ -83,6 +93,13 @@ public final class Settings {
      */
     public Map<String, String> given() {
         return given;
+    }
+
+    /** Returns the value of every option, including defaults, as a user would write it and in declaration order. */
+    public Map<String, String> texts() {
+        final Map<String, String> texts = new LinkedHashMap<>();
+        values.forEach((name, value) -> texts.put(name, Option.format(value)));
+        return Collections.unmodifiableMap(texts);
     }
 
     /**

@@ -69,6 +69,18 @@ public interface Layer {
     }
 
     /**
+     * Returns this layer's resolved options, with the batch size and driver mode of the stack up to this layer.
+     *
+     * @param settings values for {@link #options()}.
+     * @param guarantees the guarantees of the stack below.
+     * @param below the effective settings of the stack below, whose batch size and driver mode the default forwards.
+     */
+    default EffectiveSettings effectiveSettings(
+            final Settings settings, final Guarantees guarantees, final EffectiveSettings below) {
+        return new EffectiveSettings(settings, below.batchBytes(), below.driverMode());
+    }
+
+    /**
      * Puts this layer around a node.
      *
      * @param settings values for {@link #options()}.

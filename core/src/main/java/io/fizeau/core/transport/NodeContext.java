@@ -20,6 +20,11 @@ public record NodeContext(String name, ThreadFactory threads, ErrorHandler error
         this(name, threads, errors, "");
     }
 
+    /** Returns a view of {@link #threads()} that declares the role of its threads. Any thread may use it. */
+    public ThreadFactory threads(final ThreadRole role) {
+        return task -> threads.newThread(role.attachTo(task));
+    }
+
     /**
      * A context whose threads are daemons named after it.
      *

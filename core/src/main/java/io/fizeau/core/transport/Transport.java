@@ -109,6 +109,18 @@ public interface Transport {
     }
 
     /**
+     * Returns the configuration that {@link #open} uses in this process. Override it if the transport batches messages,
+     * or derives an option from the host or from other options.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     * @return by default the given settings, without a batch size.
+     * @throws TransportException if the options cannot be combined.
+     */
+    default EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, 0);
+    }
+
+    /**
      * Opens one process's end of this transport. Starts what connections share (a driver, a selector, threads); may block for
      * as long as that takes, but for at most some seconds.
      *

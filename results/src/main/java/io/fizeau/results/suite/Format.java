@@ -14,6 +14,8 @@ public enum Format {
     COUNT(false, false),
     /** A count whose column is left out if no row has one. */
     OPTIONAL_COUNT(false, false),
+    /** An exact size in bytes. The column is omitted if no row has one. */
+    OPTIONAL_SIZE(false, true),
     /** The smallest and the largest count of a fork. */
     COUNT_RANGE(true, true),
     /** Three significant digits. */

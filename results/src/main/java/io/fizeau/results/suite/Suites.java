@@ -55,6 +55,7 @@ public final class Suites {
                     new Column("verdict", TEXT, "verdict"),
                     new Column("p99", TIME, "p99Ns"),
                     new Column("msg/s", COUNT, "gatheredPerSecond"),
+                    new Column("batch", Format.OPTIONAL_SIZE, "batchBytes"),
                     new Column("each/s", OPTIONAL_COUNT, "eachPerSecond"),
                     new Column("MB/s", JOINED_NUMBER, "megabytesPerSecond"),
                     new Column("B/op", BYTES, "clientBytesPerOp", "serverBytesPerOp"));
@@ -203,6 +204,7 @@ public final class Suites {
                             new Column("security, one way", TEXT, "transport"),
                             new Column("msg/s", COUNT, "perSecond"),
                             new Column("range", COUNT_RANGE, "perSecond"),
+                            new Column("batch", Format.OPTIONAL_SIZE, "batchBytes"),
                             new Column("MB/s", NUMBER, "megabytesPerSecond"),
                             new Column("adds", TIME, "addedNs"),
                             new Column("range", TIME_RANGE, "addedNs"),
@@ -256,6 +258,7 @@ public final class Suites {
                             new Column("many commits", TEXT, "transport"),
                             new Column("commits/s", COUNT, "perSecond"),
                             new Column("range", COUNT_RANGE, "perSecond"),
+                            new Column("batch", Format.OPTIONAL_SIZE, "batchBytes"),
                             new Column("ratio", RATIO),
                             new Column("95 %", INTERVAL),
                             new Column("to", TEXT, "reference"),

@@ -67,6 +67,7 @@ public final class FirstScreen {
         Fact.of("warning", warnings()).forEach(remarks::add);
         Fact.of("invalid", reasons()).forEach(remarks::add);
         remarks.addAll(RunDocument.leftOut(table));
+        remarks.addAll(TransportSettings.summary(table));
         Fact.of("unread", table.run().problems()).forEach(remarks::add);
         Fact.of("legend", full.latencyLegend()).forEach(remarks::add);
         remarks.add(new Fact("more", "./fizeau show " + table.run().location() + " --full, or --why TRANSPORT"));
@@ -250,6 +251,11 @@ public final class FirstScreen {
         if (isLoad || hasRates) {
             columns.add(Grid.Column.right(isLoad ? "raw p99.9" : "one way/s"));
         }
+        final boolean hasBatches = shown.stream()
+                .anyMatch(line -> line.value(TransportSettings.BATCH_BYTES).isPresent());
+        if (hasBatches) {
+            columns.add(Grid.Column.right("batch"));
+        }
         columns.add(Grid.Column.left("compared"));
         final Grid grid = new Grid(columns.toArray(Grid.Column[]::new));
         String heading = "";
@@ -276,6 +282,9 @@ public final class FirstScreen {
                         isLoad
                                 ? time(line, "p999Ns")
                                 : Figures.count(line.value("gatheredPerSecond").median()));
+            }
+            if (hasBatches) {
+                cells.add(TransportSettings.sizeText(line.value(TransportSettings.BATCH_BYTES)));
             }
             cells.add(compared(line));
             grid.add(cells);

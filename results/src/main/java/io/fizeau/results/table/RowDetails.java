@@ -71,6 +71,7 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
             final Grid grid = hasLatencies(row) ? latencies(row) : rates(row);
             final Validity validity = Validity.of(run, row, ValidityRules.standard());
             final List<Fact> said = Stream.of(
+                            TransportSettings.details(row),
                             Fact.of("invalid", validity.reasons()),
                             Fact.of("note", validity.remarks()),
                             Stream.of(new Fact("valid", validity.isValid() ? "yes" : "no")))

@@ -51,6 +51,7 @@ final class RunDocument {
         final RunHeader header = new RunHeader(table);
         final List<Table> tables = tablesOf(line -> true);
         final List<Fact> remarks = new ArrayList<>(leftOut(table));
+        remarks.addAll(TransportSettings.summary(table));
         Fact.of("unread", table.run().problems()).forEach(remarks::add);
         Fact.of("promises", promises()).forEach(remarks::add);
         Fact.of("legend", legend()).forEach(remarks::add);
@@ -88,7 +89,7 @@ final class RunDocument {
         final Suite suite = of.get(0).suite();
         final List<Column> columns = suite.columns().stream()
                 .filter(column -> !column.heading().isEmpty())
-                .filter(column -> column.format() != Format.OPTIONAL_COUNT
+                .filter(column -> (column.format() != Format.OPTIONAL_COUNT && column.format() != Format.OPTIONAL_SIZE)
                         || column.values().stream().anyMatch(name -> has(of, name)))
                 .filter(column -> !column.values().equals(List.of(VARIANT))
                         || of.stream().anyMatch(line -> !line.variant().isEmpty()))
@@ -178,6 +179,7 @@ final class RunDocument {
                         : Figures.duration(value);
             case TIME_RANGE -> Figures.durationRange(value);
             case COUNT, OPTIONAL_COUNT -> Figures.count(value.median());
+            case OPTIONAL_SIZE -> TransportSettings.sizeText(value);
             case COUNT_RANGE -> Figures.countRange(value);
             case NUMBER, JOINED_NUMBER -> Figures.significant(value.median());
             case NUMBER_RANGE ->

@@ -297,6 +297,7 @@ final class SuiteLines {
         final Summary gathered = rate(rows, "perSecond", false);
         return switch (name) {
             case "gatheredPerSecond" -> gathered;
+            case TransportSettings.BATCH_BYTES -> rate(rows, name, false);
             case "eachPerSecond" -> rate(rows, "perSecond", true);
             case "megabytesPerSecond" -> rate(rows, name, !gathered.isPresent());
             default ->

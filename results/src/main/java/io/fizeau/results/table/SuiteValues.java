@@ -65,6 +65,7 @@ final class SuiteValues {
             case "perSecond", "achievedPerSecond" -> ForkMetrics::perSecond;
             case "megabytesPerSecond" ->
                 fork -> ForkMetrics.perSecond(fork) * row.key().number("messageBytes") / 1e6;
+            case TransportSettings.BATCH_BYTES -> TransportSettings::batchBytes;
             case "clientBytesPerOp" -> ForkMetrics::clientAllocation;
             case "hitExtraP50Ns" -> HIT_P50;
             case "retransmissions" -> SuiteValues::resent;

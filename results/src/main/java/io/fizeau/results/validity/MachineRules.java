@@ -153,7 +153,8 @@ final class MachineRules {
                     Finding.invalid(count + " threads spin (" + String.join(", ", spinning.keySet()) + ") and only "
                             + (processors == 1 ? "1 processor is" : processors + " processors are") + " allowed"));
         }
-        final Stream<Finding> uncounted = notes.containsKey("clientDriver") || notes.containsKey("serverDriver")
+        final Stream<Finding> uncounted = "external".equals(notes.get("clientDriver"))
+                        || "external".equals(notes.get("serverDriver"))
                 ? Stream.of(new Finding(
                         false,
                         "the media driver is a process of its own: its threads are not counted among those that spin"))

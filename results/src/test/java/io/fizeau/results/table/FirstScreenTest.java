@@ -36,6 +36,27 @@ class FirstScreenTest {
                 .contains("tcp-nio: conformance kit FAILED: shouldKeepOrder");
     }
 
+    @Test
+    void shouldPrintBatchSizesAndWarnOnlyIfTheyDiffer() {
+        final RunFolderBuilder run = rounds(1);
+        run.oneWay(0, "tcp-nio", "gathered", 1e6).note("clientBatchBytes", "8192");
+        run.oneWay(0, "uds", "gathered", 2e6).note("clientBatchBytes", "8192");
+        run.oneWay(0, "shm", "gathered", 3e6);
+        assertThat(screen(run)).containsPattern("2.00M +8192 B").doesNotContain("different batch sizes");
+
+        run.oneWay(0, "udp", "gathered", 1e6).note("clientBatchBytes", "1408");
+        assertThat(screen(run)).contains("different batch sizes: tcp-nio 8192 B, udp 1408 B, uds 8192 B.");
+    }
+
+    @Test
+    void shouldShowTheDriverModeOfBothEnds() {
+        assertThat(screen(rounds(1)
+                        .note("clientDriver", "invoker")
+                        .note("serverDriver", "dedicated")
+                        .note("serverDriverUnpinned", "1")))
+                .contains("uds: client invoker, server dedicated (threads not pinned)");
+    }
+
     private RunFolderBuilder rounds(final int rounds) {
         final RunFolderBuilder run = new RunFolderBuilder(temp)
                 .transport("tcp-nio", "spinning", "reliable")

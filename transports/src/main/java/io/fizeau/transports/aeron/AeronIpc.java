@@ -10,6 +10,8 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.aeron.AeronNode.NodeConfig;
 import io.fizeau.transports.aeron.Medium.Target;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Aeron in shared memory. The listening node embeds a driver, with one thread that backs off, because the driver touches no
@@ -17,7 +19,6 @@ import java.nio.file.Path;
  */
 public final class AeronIpc extends AeronTransport {
     private static final int LARGEST_MTU = 65_504;
-    private static final int MTUS_PER_TERM = 8;
     private static final Option<Integer> MTU = Option.bytes(
             "mtu",
             LARGEST_MTU,
@@ -39,6 +40,7 @@ public final class AeronIpc extends AeronTransport {
                 DRIVER_IDLE,
                 MTU,
                 TERM,
+                ChannelParameters.OPTION,
                 LIVENESS,
                 CONNECT_TIMEOUT);
     }
@@ -49,12 +51,16 @@ public final class AeronIpc extends AeronTransport {
     }
 
     @Override
+    Settings resolve(final Settings given) {
+        final Settings settings = ChannelParameters.resolve(
+                given, Map.of("mtu", MTU, "term-length", TERM), Set.of("alias", "linger", "pub-wnd", "sparse"));
+        return resolveDriver(settings, ThreadingMode.SHARED)
+                .withDefault(MTU, Math.min(LARGEST_MTU, settings.get(TERM) / DriverConfig.TERM_TO_MESSAGE));
+    }
+
+    @Override
     NodeConfig config(final Settings settings) {
-        // The default is as long as Aeron allows: an eighth of a term at the most.
-        final int mtuBytes = settings.isGiven(MTU)
-                ? settings.get(MTU)
-                : Math.min(settings.get(MTU), settings.get(TERM) / MTUS_PER_TERM);
-        return nodeConfig(settings, ThreadingMode.SHARED, mtuBytes, UNUSED_BYTES, UNUSED_BYTES);
+        return nodeConfig(settings, ThreadingMode.SHARED, settings.get(MTU), UNUSED_BYTES, UNUSED_BYTES, "");
     }
 
     /**

@@ -4,8 +4,10 @@ import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Sends;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.agrona.UnsafeApi;
 import org.jspecify.annotations.Nullable;
 
@@ -55,15 +58,33 @@ abstract class AeronTransport extends BaseTransport {
         this.medium = medium;
     }
 
-    /** What a node is opened with. */
+    /** Returns the settings with all automatic and derived values filled in. */
+    abstract Settings resolve(Settings settings);
+
+    /** Returns the node configuration for settings from {@link #resolve}. */
     abstract NodeConfig config(Settings settings);
+
+    /** Resolves the driver's threading mode and idle strategy. An external driver has its own. */
+    static Settings resolveDriver(final Settings settings, final ThreadingMode defaultThreading) {
+        if (externalDirectory(settings) != null) {
+            return settings;
+        }
+        final ThreadingMode threading = threading(settings, defaultThreading);
+        return settings.with(THREADING, text(threading))
+                .with(DRIVER_IDLE, text(idle(settings.get(DRIVER_IDLE), threading)));
+    }
+
+    static String text(final Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
     static NodeConfig nodeConfig(
             final Settings settings,
             final ThreadingMode defaultThreading,
             final int mtuBytes,
             final int windowBytes,
-            final int socketBufferBytes) {
+            final int socketBufferBytes,
+            final String congestionControl) {
         final ThreadingMode threading = threading(settings, defaultThreading);
         final DriverConfig driver = new DriverConfig(
                 threading,
@@ -72,7 +93,9 @@ abstract class AeronTransport extends BaseTransport {
                 settings.get(TERM),
                 windowBytes,
                 socketBufferBytes,
-                settings.get(LIVENESS).toNanos());
+                settings.get(LIVENESS).toNanos(),
+                congestionControl,
+                settings.get(ChannelParameters.OPTION));
         return new NodeConfig(
                 driver,
                 externalDirectory(settings),
@@ -83,7 +106,7 @@ abstract class AeronTransport extends BaseTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        final NodeConfig config = config(settings);
+        final NodeConfig config = config(resolve(settings));
         final Guarantees all = reliable(
                 config.driver().maxMessageBytes(),
                 config.driver().livenessNs(),
@@ -93,8 +116,21 @@ abstract class AeronTransport extends BaseTransport {
     }
 
     @Override
+    public final EffectiveSettings effectiveSettings(final Settings settings) {
+        final Settings resolved = resolve(settings);
+        final NodeConfig config = config(resolved);
+        final boolean batches = sendsDatagrams() && config.sends() == Sends.GATHERED;
+        return new EffectiveSettings(
+                resolved,
+                batches ? config.driver().mtuBytes() : 0,
+                config.externalDirectory() == null
+                        ? text(config.driver().threading())
+                        : EffectiveSettings.EXTERNAL_DRIVER);
+    }
+
+    @Override
     public final Node open(final Settings settings, final NodeContext context) {
-        return driven(AeronNode.open(medium, config(settings), context), settings, context);
+        return driven(AeronNode.open(medium, config(resolve(settings)), context), settings, context);
     }
 
     @Override

@@ -15,6 +15,8 @@ import org.agrona.BitUtil;
  * @param windowBytes how much a receiver lets a sender send ahead.
  * @param socketBufferBytes what is asked of the kernel for each socket's receive and send buffer.
  * @param livenessNs until when a peer's death must be noticed, in nanoseconds.
+ * @param congestionControl the value of {@code cc} for UDP subscriptions.
+ * @param channelParameters further URI parameters of every channel, joined by {@code |}; may be empty.
  */
 record DriverConfig(
         ThreadingMode threading,
@@ -23,12 +25,14 @@ record DriverConfig(
         int termBytes,
         int windowBytes,
         int socketBufferBytes,
-        long livenessNs) {
+        long livenessNs,
+        String congestionControl,
+        String channelParameters) {
     /** Length of Aeron's header before each fragment, in bytes. */
     static final int FRAME_HEADER_BYTES = 32;
 
     private static final int LARGEST_MESSAGE_BYTES = 16 * 1024 * 1024;
-    private static final int TERM_TO_MESSAGE = 8;
+    static final int TERM_TO_MESSAGE = 8;
 
     /** Checks what one option's limits cannot say. */
     DriverConfig {

@@ -128,16 +128,24 @@ final class DriverLink {
     /** The sizes a publication's channel is given, so that an external driver's defaults do not matter. */
     String publicationChannel(final String channel) {
         return with(
-                channel,
+                withUserParameters(channel),
                 "term-length=" + config.termBytes() + "|mtu=" + config.mtuBytes()
                         + (isUdp(channel) ? "|so-sndbuf=" + config.socketBufferBytes() : ""));
     }
 
-    /** The sizes a subscription's channel is given. */
+    /** Returns the URI of a subscription, with its sizes and congestion control. */
     String subscriptionChannel(final String channel) {
+        final String uri = withUserParameters(channel);
         return isUdp(channel)
-                ? with(channel, "rcv-wnd=" + config.windowBytes() + "|so-rcvbuf=" + config.socketBufferBytes())
-                : channel;
+                ? with(
+                        uri,
+                        "rcv-wnd=" + config.windowBytes() + "|so-rcvbuf=" + config.socketBufferBytes() + "|cc="
+                                + config.congestionControl())
+                : uri;
+    }
+
+    private String withUserParameters(final String channel) {
+        return config.channelParameters().isEmpty() ? channel : with(channel, config.channelParameters());
     }
 
     /** The subscription by which a connection to a target gets its way back. */

@@ -3,6 +3,7 @@ package io.fizeau.transports.aeron;
 import io.aeron.CommonContext;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole.Kind;
 import io.fizeau.transports.aeron.AeronNode.NodeConfig;
 import io.fizeau.transports.aeron.Medium.Target;
 import java.nio.file.Path;
@@ -161,8 +162,10 @@ final class DriverLinks {
     }
 
     private DriverLink embed(final @Nullable Path directory) {
+        // IPC messages do not pass through the driver.
+        final Kind networkThreads = medium.joinsDriverOfListener() ? Kind.HOUSEKEEPING : Kind.DRIVER;
         final DriverLink link = DriverLink.toEmbedded(
-                EmbeddedDriver.launch(config.driver(), directory, context), config.driver(), context);
+                EmbeddedDriver.launch(config.driver(), directory, networkThreads, context), config.driver(), context);
         links.add(link);
         driverInvoker = link.driverInvoker;
         return link;

@@ -7,12 +7,16 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
+import io.fizeau.core.transport.ThreadRole.Kind;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +43,16 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
      *
      * @param config its configuration.
      * @param wanted the directory to use, which must be missing or stale, or null for a new one.
+     * @param networkThreads the kind of the threads that run the sender and the receiver.
      * @param context makes its threads and is told of its errors.
      * @return the driver, which the caller closes.
      * @throws TransportException if there is no room for it, or Aeron refuses the configuration.
      */
-    static EmbeddedDriver launch(final DriverConfig config, final @Nullable Path wanted, final NodeContext context) {
+    static EmbeddedDriver launch(
+            final DriverConfig config,
+            final @Nullable Path wanted,
+            final Kind networkThreads,
+            final NodeContext context) {
         final DriverDirectory owned = wanted == null ? DriverDirectories.create() : DriverDirectory.create(wanted);
         final Path directory = owned.path();
         try {
@@ -51,7 +60,7 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 throw Room.missing(directory, FIXED_BYTES, "no option", null);
             }
             checkSocketBuffer(config.socketBufferBytes());
-            return new EmbeddedDriver(owned.launch(describe(config, directory, context)), owned);
+            return new EmbeddedDriver(owned.launch(describe(config, directory, networkThreads, context)), owned);
         } catch (final TransportException e) {
             owned.close();
             throw e;
@@ -85,36 +94,43 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
 
     /** Aeron would print a warning and go on with less, and then refuse the window. */
     private static void checkSocketBuffer(final int wantedBytes) {
+        final int grantedBytes = grantedSocketBufferBytes(wantedBytes);
+        if (grantedBytes < wantedBytes) {
+            throw TransportException.badRequest("option socketBuffer=" + wantedBytes
+                    + " is not allowed: this host grants " + grantedBytes
+                    + " bytes; lower socketBuffer and window, or raise net.core.rmem_max and net.core.wmem_max");
+        }
+    }
+
+    /** Returns how much of a requested socket buffer size the kernel grants in both directions. */
+    static int grantedSocketBufferBytes(final int wantedBytes) {
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.setOption(StandardSocketOptions.SO_RCVBUF, wantedBytes);
             channel.setOption(StandardSocketOptions.SO_SNDBUF, wantedBytes);
-            final int grantedBytes = Math.min(
+            return Math.min(
                     channel.getOption(StandardSocketOptions.SO_RCVBUF),
                     channel.getOption(StandardSocketOptions.SO_SNDBUF));
-            if (grantedBytes < wantedBytes) {
-                throw TransportException.badRequest("option socketBuffer=" + wantedBytes
-                        + " is not allowed: this host grants " + grantedBytes
-                        + " bytes; lower socketBuffer and window, or raise net.core.rmem_max and net.core.wmem_max");
-            }
         } catch (final IOException e) {
             throw new TransportException(NextStep.FAIL_RUN, "no datagram socket can be opened: " + e.getMessage(), e);
         }
     }
 
     private static MediaDriver.Context describe(
-            final DriverConfig config, final Path directory, final NodeContext context) {
+            final DriverConfig config, final Path directory, final Kind networkThreads, final NodeContext context) {
         final Idle idle = config.idle();
+        final Function<String, ThreadFactory> threads =
+                name -> context.threads(new ThreadRole(name, networkThreads, idle == Idle.SPIN));
         return new MediaDriver.Context()
                 .printConfigurationOnStart(false)
                 .errorHandler(new DriverErrors(context.errors(), directory, config))
                 .threadingMode(config.threading())
                 // Without this Aeron starts a thread for looking up host names, which an INVOKER driver must not have.
                 .asyncExecutorEnabled(false)
-                .conductorThreadFactory(context.threads())
-                .senderThreadFactory(context.threads())
-                .receiverThreadFactory(context.threads())
-                .sharedThreadFactory(context.threads())
-                .sharedNetworkThreadFactory(context.threads())
+                .conductorThreadFactory(context.threads(new ThreadRole("conductor", Kind.HOUSEKEEPING, false)))
+                .senderThreadFactory(threads.apply("sender"))
+                .receiverThreadFactory(threads.apply("receiver"))
+                .sharedThreadFactory(threads.apply("shared"))
+                .sharedNetworkThreadFactory(threads.apply("shared-network"))
                 .sharedIdleStrategy(idle.newStrategy())
                 .sharedNetworkIdleStrategy(idle.newStrategy())
                 .senderIdleStrategy(idle.newStrategy())

@@ -7,6 +7,7 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -51,7 +52,8 @@ public enum ThreadKind {
      */
     Thread start(final Runnable work, final NodeContext context) {
         if (this == PLATFORM) {
-            final Thread thread = context.threads().newThread(work);
+            final Thread thread =
+                    context.threads(ThreadRole.worker("blocking-io")).newThread(work);
             thread.start();
             return thread;
         }

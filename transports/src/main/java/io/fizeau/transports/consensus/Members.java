@@ -12,6 +12,7 @@ import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.core.transport.ThreadRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +262,7 @@ final class Members implements AutoCloseable {
 
     /** Runs something until the group closes, which interrupts it. */
     void start(final Runnable task) {
-        final Thread thread = context.threads().newThread(task);
+        final Thread thread = context.threads(ThreadRole.worker("consensus")).newThread(task);
         threads.add(thread);
         thread.start();
     }

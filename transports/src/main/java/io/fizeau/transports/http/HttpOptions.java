@@ -18,7 +18,7 @@ import java.util.List;
  * @param transport the transport's name, for messages.
  * @param isHttp2 whether it has to be HTTP/2.
  * @param maxMessageBytes the longest message.
- * @param isGathering whether a message may wait for a flush.
+ * @param batchBytes the max size of a request body with several messages; 0 if no message waits for a flush.
  * @param connectTimeoutNs how long opening may take, and a connection's first request.
  * @param livenessNs within what time a dead peer is noticed.
  * @param quietNs after what time without a request the connecting end sends an empty one.
@@ -34,7 +34,7 @@ record HttpOptions(
         String transport,
         boolean isHttp2,
         int maxMessageBytes,
-        boolean isGathering,
+        int batchBytes,
         long connectTimeoutNs,
         long livenessNs,
         long quietNs,
@@ -118,7 +118,7 @@ record HttpOptions(
                 transport,
                 isHttp2,
                 settings.get(SocketOptions.MAX_MESSAGE),
-                settings.get(CommonOptions.SENDS) == Sends.GATHERED,
+                batchBytesOf(settings),
                 settings.get(SocketOptions.CONNECT_TIMEOUT).toNanos(),
                 settings.get(LIVENESS).toNanos(),
                 settings.get(QUIET).toNanos(),
@@ -129,6 +129,22 @@ record HttpOptions(
                 settings.get(SocketOptions.SEND_BUFFER),
                 settings.get(SocketOptions.RECEIVE_BUFFER),
                 settings.get(SocketOptions.BACKLOG));
+    }
+
+    static int batchBytesOf(final Settings settings) {
+        final int maxBytes = Protocol.bodyBytes(settings.get(SocketOptions.MAX_MESSAGE));
+        return settings.get(CommonOptions.SENDS) == Sends.GATHERED
+                ? Math.min(maxBytes, CommonOptions.requestedBatchBytes(settings).orElse(maxBytes))
+                : 0;
+    }
+
+    boolean isGathering() {
+        return batchBytes > 0;
+    }
+
+    /** Returns whether a message has to wait for the next request. The first message of a request may exceed the batch size. */
+    boolean isBatchFull(final int pendingBytes, final int messageBytes) {
+        return isGathering() && pendingBytes > 0 && pendingBytes + Integer.BYTES + messageBytes > batchBytes;
     }
 
     /**

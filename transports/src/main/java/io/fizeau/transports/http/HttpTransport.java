@@ -10,6 +10,7 @@ import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Listener;
@@ -95,10 +96,15 @@ abstract class HttpTransport extends BaseTransport {
                 waiting,
                 driving,
                 options.maxMessageBytes(),
-                options.isGathering() ? options.bodyBytes() : 0,
+                options.batchBytes(),
                 options.connectTimeoutNs(),
                 options.requestTimeoutNs());
         return new HttpNode(options, tls, context, () -> stack.open(settings, context));
+    }
+
+    @Override
+    public final EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, HttpOptions.batchBytesOf(settings));
     }
 
     /** A vanished host is noticed by the requests that it does not answer, so the kernel's probes hardly matter. */

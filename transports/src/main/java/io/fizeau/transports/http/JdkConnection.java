@@ -344,6 +344,14 @@ final class JdkConnection extends LivingConnection {
         if (length > maxMessageBytes()) {
             return SendStatus.TOO_LONG;
         }
+        if (options.isBatchFull(filling.unwrittenBytes(), length)) {
+            if (isMyTurn) {
+                takeTurn();
+            }
+            if (!filling.isEmpty()) {
+                return SendStatus.BACK_PRESSURED;
+            }
+        }
         if (!filling.append(buffer, offset, length)
                 && !(filling.grow(length) && filling.append(buffer, offset, length))) {
             return SendStatus.BACK_PRESSURED;

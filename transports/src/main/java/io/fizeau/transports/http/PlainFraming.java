@@ -36,7 +36,7 @@ final class PlainFraming implements StreamFraming {
         final HttpTurn turns = new HttpTurn(options, life);
         return new Halves(
                 new ResponseReader(connection, handler, life, turns, options),
-                new RequestWriter(turns, connection.remoteAddress().text(), options.bodyBytes(), introduction));
+                new RequestWriter(turns, connection.remoteAddress().text(), options, introduction));
     }
 
     @Override
@@ -124,6 +124,7 @@ final class PlainFraming implements StreamFraming {
 
         private final HttpTurn turns;
         private final String authority;
+        private final HttpOptions options;
         private FrameWriter filling;
         private FrameWriter leaving;
         private byte[] head = {};
@@ -135,16 +136,18 @@ final class PlainFraming implements StreamFraming {
          *
          * @param turns whose turn it is.
          * @param authority host and port, for the header.
-         * @param bodyBytes how long a body may be.
+         * @param options the limits of a body.
          * @param introduction what the opening request says.
          */
-        RequestWriter(final HttpTurn turns, final String authority, final int bodyBytes, final byte[] introduction) {
+        RequestWriter(
+                final HttpTurn turns, final String authority, final HttpOptions options, final byte[] introduction) {
+            this.options = options;
             this.turns = turns;
             this.authority = authority;
             final byte[] opening = head(Protocol.OPEN_BOUND);
             final int headBytes = head(Protocol.SESSIONS + ".".repeat(Protocol.NAME_BYTES)).length;
-            this.filling = FrameWriter.direct(headBytes + bodyBytes);
-            this.leaving = FrameWriter.direct(headBytes + bodyBytes);
+            this.filling = FrameWriter.direct(headBytes + options.bodyBytes());
+            this.leaving = FrameWriter.direct(headBytes + options.bodyBytes());
             leaving.appendRaw(opening);
             leaving.appendRaw(introduction);
             writeLength(leaving, opening.length);
@@ -160,7 +163,7 @@ final class PlainFraming implements StreamFraming {
         @Override
         public boolean append(final DirectBuffer source, final int offset, final int length) {
             prepare();
-            if (filling.append(source, offset, length)) {
+            if (!isBatchFull(length) && filling.append(source, offset, length)) {
                 isFilled = true;
                 return true;
             }
@@ -170,7 +173,11 @@ final class PlainFraming implements StreamFraming {
         @Override
         public boolean grow(final int length) {
             prepare();
-            return filling.grow(length);
+            return !isBatchFull(length) && filling.grow(length);
+        }
+
+        private boolean isBatchFull(final int length) {
+            return options.isBatchFull(filling.unwrittenBytes() - head.length, length);
         }
 
         @Override

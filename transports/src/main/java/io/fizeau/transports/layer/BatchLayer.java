@@ -15,12 +15,14 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.core.transport.ThreadRole;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +67,17 @@ public final class BatchLayer extends NamedLayer {
     }
 
     @Override
+    public EffectiveSettings effectiveSettings(
+            final Settings settings, final Guarantees guarantees, final EffectiveSettings below) {
+        return new EffectiveSettings(
+                settings, Math.max(batchBytes(settings, guarantees), below.batchBytes()), below.driverMode());
+    }
+
+    private static int batchBytes(final Settings settings, final Guarantees below) {
+        return Math.min(settings.get(BYTES), below.maxMessageBytes());
+    }
+
+    @Override
     public Node wrap(final Settings settings, final Guarantees promised, final Node below, final NodeContext context) {
         return new BatchNode(settings, promised, below, context);
     }
@@ -92,7 +105,7 @@ public final class BatchLayer extends NamedLayer {
             this.promised = promised;
             this.context = context;
             this.delayNs = settings.get(DELAY).toNanos();
-            this.batchBytes = Math.min(settings.get(BYTES), promised.maxMessageBytes());
+            this.batchBytes = batchBytes(settings, promised);
             this.isSleeping = promised.has(Guarantee.BLOCKING_DELIVERY) && !promised.has(Guarantee.CONCURRENT_SEND);
         }
 
@@ -133,7 +146,8 @@ public final class BatchLayer extends NamedLayer {
                 if (connection.isPushedByThread()) {
                     if (pusher == null && !isClosed) {
                         pushing = new ArrayList<>(); // a poll may still go through the old one
-                        pusher = context.threads().newThread(this::run);
+                        pusher = context.threads(ThreadRole.worker("batch-flusher"))
+                                .newThread(this::run);
                         pusher.start();
                     }
                     LockSupport.unpark(pusher);

@@ -8,6 +8,7 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -114,7 +115,7 @@ public final class OwnDriving implements Node {
     }
 
     private Thread newThread(final Runnable task) {
-        final Thread made = context.threads().newThread(task);
+        final Thread made = context.threads(ThreadRole.worker("event-loop")).newThread(task);
         threadName = made.getName();
         return made;
     }

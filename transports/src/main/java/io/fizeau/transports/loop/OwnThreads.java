@@ -3,6 +3,7 @@ package io.fizeau.transports.loop;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -26,7 +27,7 @@ public final class OwnThreads implements ThreadFactory {
 
     @Override
     public Thread newThread(final Runnable task) {
-        final Thread thread = context.threads().newThread(task);
+        final Thread thread = context.threads(ThreadRole.worker("pool")).newThread(task);
         synchronized (threads) {
             threads.removeIf(each -> each.getState() == Thread.State.TERMINATED);
             threads.add(thread);

@@ -2,7 +2,6 @@ package io.fizeau.transports.socket;
 
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Sends;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.framing.Framing;
 import java.io.IOException;
@@ -42,14 +41,6 @@ public record SocketOptions(
     /** The longest message. */
     public static final Option<Integer> MAX_MESSAGE = Option.bytes(
             "maxMessage", 1 << 20, 1, Framing.LONGEST_MESSAGE_BYTES, "longest message in bytes, the same at both ends");
-
-    /** How much is gathered. */
-    public static final Option<Integer> GATHER = Option.bytes(
-            "gatherBytes",
-            64 << 10,
-            1 << 10,
-            16 << 20,
-            "with sends=gathered, how many bytes are gathered before a write");
 
     /** How long connecting may take. */
     public static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
@@ -92,15 +83,7 @@ public record SocketOptions(
             "backlog", 1024, 1, 65_535, "how many connects may wait to be accepted (net.core.somaxconn caps it)");
 
     private static final List<Option<?>> ALL = List.of(
-            MAX_MESSAGE,
-            GATHER,
-            CONNECT_TIMEOUT,
-            MESSAGE_TIMEOUT,
-            LIVENESS,
-            NO_DELAY,
-            SEND_BUFFER,
-            RECEIVE_BUFFER,
-            BACKLOG);
+            MAX_MESSAGE, CONNECT_TIMEOUT, MESSAGE_TIMEOUT, LIVENESS, NO_DELAY, SEND_BUFFER, RECEIVE_BUFFER, BACKLOG);
 
     private static final int MOST_PROBES = 5;
 
@@ -136,7 +119,7 @@ public record SocketOptions(
     public static SocketOptions of(final Settings settings) {
         return new SocketOptions(
                 settings.get(MAX_MESSAGE),
-                settings.get(CommonOptions.SENDS) == Sends.GATHERED ? settings.get(GATHER) : 0,
+                CommonOptions.batchBytes(settings),
                 settings.get(CONNECT_TIMEOUT).toNanos(),
                 Duration.ofSeconds(settings.get(LIVENESS).toSeconds()).toNanos(),
                 settings.get(NO_DELAY),

@@ -1,8 +1,10 @@
 package io.fizeau.transports.tcp;
 
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -47,6 +49,11 @@ public final class TcpBlockingTransport extends BaseTransport {
     @Override
     public Availability availability(final Settings settings) {
         return settings.get(ThreadKind.THREADS).availability();
+    }
+
+    @Override
+    public EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, CommonOptions.batchBytes(settings));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.fizeau.transports.tcp;
 
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -47,6 +49,11 @@ public final class TcpNioTransport extends BaseTransport {
                         options.maxMessageBytes(), options.livenessNs(), settings.get(Wait.OPTION), drivingOf(settings))
                 .with(Guarantee.CROSSES_HOSTS);
         return settings.get(FRAMING) == WireFraming.NONE ? guarantees.without(Guarantee.KEEPS_BOUNDARIES) : guarantees;
+    }
+
+    @Override
+    public EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, CommonOptions.batchBytes(settings));
     }
 
     @Override

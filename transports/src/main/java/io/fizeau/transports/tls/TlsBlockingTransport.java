@@ -1,8 +1,10 @@
 package io.fizeau.transports.tls;
 
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -59,6 +61,11 @@ public final class TlsBlockingTransport extends BaseTransport {
     @Override
     public DrivingSupport driving(final Settings settings) {
         return BlockingStack.DRIVING;
+    }
+
+    @Override
+    public EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, CommonOptions.batchBytes(settings));
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.fizeau.transports.tls;
 
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -48,6 +50,11 @@ public final class TlsNioTransport extends BaseTransport {
         return NioStack.guarantees(
                         options.maxMessageBytes(), options.livenessNs(), settings.get(Wait.OPTION), drivingOf(settings))
                 .with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED, Guarantee.CROSSES_HOSTS, Guarantee.ALLOCATES);
+    }
+
+    @Override
+    public EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, CommonOptions.batchBytes(settings));
     }
 
     @Override

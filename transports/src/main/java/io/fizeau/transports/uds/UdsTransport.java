@@ -5,10 +5,10 @@ import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Sends;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
@@ -57,7 +57,6 @@ public final class UdsTransport extends BaseTransport {
                         BlockingStack.READ_TIMEOUT,
                         ThreadKind.THREADS,
                         SocketOptions.MAX_MESSAGE,
-                        SocketOptions.GATHER,
                         SocketOptions.CONNECT_TIMEOUT,
                         SocketOptions.MESSAGE_TIMEOUT,
                         SocketOptions.SEND_BUFFER,
@@ -102,11 +101,15 @@ public final class UdsTransport extends BaseTransport {
     }
 
     @Override
+    public EffectiveSettings effectiveSettings(final Settings settings) {
+        return new EffectiveSettings(settings, CommonOptions.batchBytes(settings));
+    }
+
+    @Override
     public Node open(final Settings settings, final NodeContext context) {
         final UnixFamily family = new UnixFamily(settings.get(SocketOptions.SEND_BUFFER), settings.get(BACKLOG));
         final int maxMessageBytes = settings.get(SocketOptions.MAX_MESSAGE);
-        final int gathersBytes =
-                settings.get(CommonOptions.SENDS) == Sends.GATHERED ? settings.get(SocketOptions.GATHER) : 0;
+        final int gathersBytes = CommonOptions.batchBytes(settings);
         final long connectTimeoutNs =
                 settings.get(SocketOptions.CONNECT_TIMEOUT).toNanos();
         final long messageTimeoutNs =

@@ -25,7 +25,7 @@ class ServerSessionTest {
     @BeforeEach
     void open() {
         final HttpOptions options =
-                new HttpOptions("http1", false, MAX_MESSAGE, false, 1, 1L << 40, 1, 1, 1024, 1, 1, 0, 0, 1);
+                new HttpOptions("http1", false, MAX_MESSAGE, 0, 1, 1L << 40, 1, 1, 1024, 1, 1, 0, 0, 1);
         final Sessions sessions = new Sessions(
                 options,
                 (connection, buffer, offset, length) -> {

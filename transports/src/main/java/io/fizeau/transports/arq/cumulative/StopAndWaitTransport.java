@@ -23,7 +23,7 @@ public final class StopAndWaitTransport extends DatagramTransport {
     }
 
     @Override
-    protected boolean isWindowed() {
+    public boolean isWindowed() {
         return false;
     }
 

@@ -12,6 +12,7 @@ import java.nio.channels.DatagramChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The options of the transports over datagrams, read once when a node opens. Immutable and thread-safe.
@@ -21,6 +22,9 @@ import java.util.List;
  * @param sendBufferBytes the same for sending.
  */
 record DatagramOptions(SessionSettings session, int receiveBufferBytes, int sendBufferBytes) {
+    private static final int MAX_MTU_BYTES = 65_507;
+    private static final int MIN_DERIVED_WINDOW = 16;
+
     /** The longest message, where one may be longer than a datagram. */
     static final Option<Integer> MAX_MESSAGE =
             Option.bytes("maxMessage", 64 << 10, 1, 1 << 20, "longest message in bytes, the same at both ends");
@@ -30,7 +34,7 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
             "mtu",
             1472,
             256,
-            65_507,
+            MAX_MTU_BYTES,
             "longest datagram in bytes, without the headers of IP and UDP; the same at both ends");
 
     /** How much is on the way, where more than one datagram may be. */
@@ -87,6 +91,18 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
         }
         all.addAll(List.of(CONNECT_TIMEOUT, LIVENESS, RECEIVE_BUFFER, SEND_BUFFER));
         return List.copyOf(all);
+    }
+
+    /** Derives the MTU from a requested batch size. Larger datagrams get a smaller window, which must fit the socket buffer. */
+    static Settings sizedForBatch(final Settings settings, final boolean isWindowed) {
+        final OptionalInt batchBytes = CommonOptions.requestedBatchBytes(settings);
+        if (batchBytes.isEmpty() || settings.isGiven(MTU)) {
+            return settings;
+        }
+        final int mtuBytes = Math.min(batchBytes.getAsInt(), MAX_MTU_BYTES);
+        final int window = WINDOW.defaultValue() * MTU.defaultValue() / Math.max(mtuBytes, MTU.defaultValue());
+        final Settings sized = settings.withDefault(MTU, mtuBytes);
+        return isWindowed ? sized.withDefault(WINDOW, Math.max(MIN_DERIVED_WINDOW, window)) : sized;
     }
 
     static DatagramOptions of(final Settings settings, final MechanismKind kind, final boolean isWindowed) {

@@ -1,8 +1,10 @@
 package io.fizeau.transports.datagram.node;
 
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -56,7 +58,7 @@ public abstract class DatagramTransport extends BaseTransport {
      *
      * @return true for what is reliable, unless overridden.
      */
-    protected boolean isWindowed() {
+    public boolean isWindowed() {
         return isReliable();
     }
 
@@ -91,6 +93,15 @@ public abstract class DatagramTransport extends BaseTransport {
     }
 
     @Override
+    public final EffectiveSettings effectiveSettings(final Settings settings) {
+        if (!isReliable() || CommonOptions.batchBytes(settings) == 0) {
+            return new EffectiveSettings(settings, 0);
+        }
+        final Settings sized = DatagramOptions.sizedForBatch(settings, isWindowed());
+        return new EffectiveSettings(sized, sized.get(DatagramOptions.MTU));
+    }
+
+    @Override
     public final Node open(final Settings settings, final NodeContext context) {
         final Driving driving = drivingOf(settings);
         final NodeTraces traces = new NodeTraces(TraceSettings.fromSystem(), name(), context);
@@ -99,6 +110,7 @@ public abstract class DatagramTransport extends BaseTransport {
     }
 
     private DatagramOptions read(final Settings settings) {
-        return DatagramOptions.of(settings, kind(settings), isWindowed());
+        final Settings effective = effectiveSettings(settings).options();
+        return DatagramOptions.of(effective, kind(effective), isWindowed());
     }
 }

@@ -2,10 +2,10 @@ package io.fizeau.transports.aeron;
 
 import io.fizeau.core.tck.TransportConformance;
 
-final class AeronUdpThreadsConformanceIT extends TransportConformance {
+final class AeronIpcSharedNetworkConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "aeron-udp?threading=shared&driving=caller&connectTimeout=6s";
+        return "aeron-ipc?threading=shared-network&driving=caller&connectTimeout=6s";
     }
 
     @Override

@@ -1,0 +1,21 @@
+package io.fizeau.core.transport;
+
+import io.fizeau.core.settings.Settings;
+
+/**
+ * The configuration that a transport or layer uses in this process. Results record it for client and server. Immutable.
+ *
+ * @param options the option values, with automatic and derived values resolved.
+ * @param batchBytes the max size of a write, datagram or request that carries several messages, including framing; 0 if
+ *     messages are not batched or the size is unknown.
+ * @param driverMode the threading mode of an embedded media driver, {@link #EXTERNAL_DRIVER}, or empty without a driver.
+ */
+public record EffectiveSettings(Settings options, int batchBytes, String driverMode) {
+    /** The mode of a driver in another process, whose threads the harness can neither count nor pin. */
+    public static final String EXTERNAL_DRIVER = "external";
+
+    /** Creates the settings of a transport that has no media driver. */
+    public EffectiveSettings(final Settings options, final int batchBytes) {
+        this(options, batchBytes, "");
+    }
+}

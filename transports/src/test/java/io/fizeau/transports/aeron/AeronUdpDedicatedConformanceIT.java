@@ -1,0 +1,15 @@
+package io.fizeau.transports.aeron;
+
+import io.fizeau.core.tck.TransportConformance;
+
+final class AeronUdpDedicatedConformanceIT extends TransportConformance {
+    @Override
+    protected String spec() {
+        return "aeron-udp?threading=dedicated&driverIdle=backoff&driving=caller&connectTimeout=6s";
+    }
+
+    @Override
+    public int maxGarbagePerMessageBytes() {
+        return EmbeddedGarbage.MAX_PER_MESSAGE_BYTES;
+    }
+}
