@@ -1,6 +1,9 @@
 package io.fizeau.bench.jmh;
 
 import io.fizeau.bench.load.PhaseReport.LedgerCounts;
+import io.fizeau.results.metric.WarmUpMetrics;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,6 +35,7 @@ public final class LatencyProfiler implements InternalProfiler {
     private final @Nullable Path directory;
     private final String prefix;
     private @Nullable HistogramLogs logs; // by JMH's thread
+    private long jitAtStartMs; // by JMH's thread
     private long startEpochMs; // by JMH's thread
 
     /**
@@ -74,6 +78,7 @@ public final class LatencyProfiler implements InternalProfiler {
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
         LatencyFigures.take();
         Allocation.takeForClient();
+        jitAtStartMs = jitMs();
         startEpochMs = System.currentTimeMillis();
     }
 
@@ -86,12 +91,18 @@ public final class LatencyProfiler implements InternalProfiler {
         if (figures == null || iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
+        final double jitFraction =
+                (double) (jitMs() - jitAtStartMs) / Math.max(1, System.currentTimeMillis() - startEpochMs);
         if (directory != null) {
             logs(benchmarkParams, directory).add(figures, startEpochMs, System.currentTimeMillis());
         }
         final List<Result<?>> rows = new ArrayList<>();
         figures.distributions().forEach((label, distribution) -> rows.add(new LatencyResult(label, distribution)));
         addLedger(rows, figures.counts());
+        if (figures.figures().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
+            // Suites without a fixture must also be marked if they have not settled.
+            rows.add(new ScalarResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
+        }
         for (final Figure figure : figures.figures()) {
             if (!Double.isNaN(figure.value())) {
                 rows.add(new ScalarResult(figure.label(), figure.value(), figure.unit(), figure.over()));
@@ -105,6 +116,11 @@ public final class LatencyProfiler implements InternalProfiler {
                 .flatMap(allocation -> allocation.perMessage(LatencyFigures.CLIENT_ALLOCATION))
                 .ifPresent(rows::add);
         return rows;
+    }
+
+    private static long jitMs() {
+        final CompilationMXBean jit = ManagementFactory.getCompilationMXBean();
+        return jit != null && jit.isCompilationTimeMonitoringSupported() ? jit.getTotalCompilationTime() : 0;
     }
 
     private static void addLedger(final List<Result<?>> rows, final LedgerCounts counts) {

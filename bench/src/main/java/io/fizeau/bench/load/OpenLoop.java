@@ -52,7 +52,7 @@ public final class OpenLoop implements AutoCloseable {
     private final List<ResponseTracker> ledgers = new ArrayList<>();
     private final List<OpenLoopLane> lanes = new ArrayList<>();
     private final List<ReceivingThread> receivers = new ArrayList<>();
-    private final Outlet outlet = new Lanes();
+    private final Lanes outlet = new Lanes();
     private final PhaseGate gate = new PhaseGate();
     private final StallDetector stalls;
     private boolean isContentFilled;
@@ -164,6 +164,7 @@ public final class OpenLoop implements AutoCloseable {
         while (answered() < sender.accepted() && nowNs() - intendedNs < 0) {
             outlet.idle(intendedNs);
         }
+        outlet.untilLook = 0; // otherwise the periodic checks are compiled during the measurement
         sender.advanceSchedule(nowNs() + EARLY_SEND_DELAY_NS);
         return sendNext();
     }

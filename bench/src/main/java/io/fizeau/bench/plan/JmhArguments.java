@@ -48,8 +48,8 @@ public record JmhArguments(Options options, List<String> paramNames) {
     /** The limit of the adaptive warm-up, as a multiple of the profile's fixed warm-up. */
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
-    /** What the compilers take between such parts. */
-    static final Duration COMPILING = Duration.ofMillis(1_650);
+    /** The typical duration of the adaptive warm-up and of the waits for the JIT compilers, for estimates. */
+    static final Duration COMPILING = Duration.ofMillis(3_650);
 
     private static final Set<String> PRINTS_ONLY = Set.of("-l", "-lp", "-lprof", "-lrf", "-h");
 

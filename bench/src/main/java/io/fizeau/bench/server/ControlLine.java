@@ -42,6 +42,8 @@ public final class ControlLine {
     static final String TRACES = "traces";
     static final String STALLS = "stalls";
     static final String NOTES = "notes";
+    static final String BEGIN_WARM_UP = "begin-warm-up";
+    static final String END_WARM_UP = "end-warm-up";
     static final String MEMORY = "memory";
     private static final String HEAP = "heapBytes";
     private static final String OUTSIDE = "outsideBytes";
@@ -78,6 +80,10 @@ public final class ControlLine {
             case NOTES -> JsonLine.of(server.notes());
             case MANIFEST -> JsonLine.of(JvmManifest.read());
             case COUNTERS -> text(CountsDatagrams.ofThisProcess());
+            case BEGIN_WARM_UP, END_WARM_UP -> {
+                server.setWarmingUp(question.equals(BEGIN_WARM_UP));
+                yield "";
+            }
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
             case MEMORY -> text(ProcessMemory.afterCollection());
             case TRACES -> TraceFolder.leave(NodeTraces.ofThisProcess());

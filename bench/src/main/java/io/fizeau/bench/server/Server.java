@@ -64,6 +64,9 @@ public interface Server extends PeerWatch, AutoCloseable {
         return "unavailable: the server shares the fork's process";
     }
 
+    /** Makes the server run its periodic duties at a high rate, so that they are compiled before the measurement. May block. */
+    default void setWarmingUp(final boolean isWarmingUp) {}
+
     /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
     default Optional<StallLog> drainStalls() {
         return Optional.empty();

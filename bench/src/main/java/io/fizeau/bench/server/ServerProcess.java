@@ -155,6 +155,11 @@ public final class ServerProcess implements Server {
     }
 
     @Override
+    public synchronized void setWarmingUp(final boolean isWarmingUp) {
+        ask(isWarmingUp ? ControlLine.BEGIN_WARM_UP : ControlLine.END_WARM_UP);
+    }
+
+    @Override
     public synchronized Optional<StallLog> drainStalls() {
         return ask(ControlLine.STALLS).filter(line -> !line.isEmpty()).map(StallLog::decode);
     }

@@ -54,6 +54,7 @@ public final class ServerThread implements Server {
     private static final int ALONE_POLL_LIMIT = 16 << 10;
 
     private static final int POLLS_PER_NODE_POLL = 1024;
+    private static final int WARM_UP_POLLS_PER_NODE_POLL = 8;
     /** Some milliseconds of the shortest messages: the node has to be polled at least every 100 ms. */
     private static final int MESSAGES_PER_NODE_POLL = 256 << 10;
 
@@ -81,6 +82,7 @@ public final class ServerThread implements Server {
     private final Driving driving;
 
     private volatile StallDetector stalls = StallDetector.DISABLED; // written by the poller
+    private volatile int pollsPerNodePoll = POLLS_PER_NODE_POLL; // written by the controlling thread
     private volatile String firstError = "";
     private volatile boolean isRunning = true;
     private volatile boolean isDraining;
@@ -172,6 +174,11 @@ public final class ServerThread implements Server {
                         + pollCounters.stream().mapToLong(PollCounter::polls).sum(),
                 endedUsefulPolls.get()
                         + pollCounters.stream().mapToLong(PollCounter::useful).sum()));
+    }
+
+    @Override
+    public void setWarmingUp(final boolean isWarmingUp) {
+        pollsPerNodePoll = isWarmingUp ? WARM_UP_POLLS_PER_NODE_POLL : POLLS_PER_NODE_POLL;
     }
 
     @Override
@@ -300,7 +307,8 @@ public final class ServerThread implements Server {
         int polls = 0;
         int useless = 0;
         final StallDetector detector = stalls;
-        for (; polls < POLLS_PER_NODE_POLL && messages < MESSAGES_PER_NODE_POLL; polls++) {
+        final int maxPolls = pollsPerNodePoll;
+        for (; polls < maxPolls && messages < MESSAGES_PER_NODE_POLL; polls++) {
             final int count = only.poll(ALONE_POLL_LIMIT);
             messages += count;
             if (count == 0) {

@@ -25,6 +25,15 @@ public final class BenchmarkJvm {
     /** As {@link #HEAP_MIN}. */
     public static final String HEAP_MAX = "-Xmx512m";
 
+    /** Keeps HotSpot from echoing the following compile commands. */
+    public static final String COMPILE_QUIETLY = "-XX:CompileCommand=quiet";
+
+    /**
+     * Compiles JMH's measurement loop during warm-up. It iterates too slowly to reach the default thresholds by then, and
+     * its late compilation would preempt a measuring thread. Transport code keeps the default thresholds.
+     */
+    public static final String COMPILE_STUBS_EARLY = "-XX:CompileCommand=CompileThresholdScaling,*_jmhTest::*,0.02";
+
     private static final String CLASS_ARCHIVE = "-XX:SharedArchiveFile=";
 
     /** From JDK 24 on, it calls an archive of its own faulty where a package is opened, although it uses the rest of it. */
@@ -85,6 +94,6 @@ public final class BenchmarkJvm {
      * @return an unmodifiable list, in the order of the command line.
      */
     public static List<String> flags() {
-        return List.of(ADD_OPENS, NATIVE_ACCESS, COLLECTOR, HEAP_MIN, HEAP_MAX);
+        return List.of(ADD_OPENS, NATIVE_ACCESS, COLLECTOR, HEAP_MIN, HEAP_MAX, COMPILE_QUIETLY, COMPILE_STUBS_EARLY);
     }
 }

@@ -36,6 +36,7 @@ public final class StallDetector implements AutoCloseable {
     private final Thread owner = Thread.currentThread();
     private final long[] ring;
     private final AtomicLong written = new AtomicLong();
+    private final AtomicLong shortPreemptionsNs = new AtomicLong();
 
     // Written by the owning thread.
     private int pollsUntilHeartbeat;
@@ -122,13 +123,17 @@ public final class StallDetector implements AutoCloseable {
             ring[slot(index)] = nowNs - Math.min(gapNs, stalledNs + THRESHOLD_NS);
             ring[slot(index) + 1] = nowNs;
             written.setRelease(index + 1);
+        } else if (stalledNs > 0) {
+            shortPreemptionsNs.setRelease(
+                    shortPreemptionsNs.getPlain() + Math.min(stalledNs, counters.runQueueNs() - runQueueNs));
         }
     }
 
     /**
      * Returns the stalls since the previous call, or empty if the detector is disabled or its buffer has overflowed.
      * The log's background CPU time is that of all threads of this process except the owner and the caller, so
-     * consecutive calls must come from the same thread.
+     * consecutive calls must come from the same thread. Preemptions below the threshold stay in every latency and are
+     * deducted from that time; the result is negative if the peer's threads caused them.
      */
     public synchronized Optional<StallLog> drain() {
         if (stats == null || isClosed) {
@@ -137,7 +142,7 @@ public final class StallDetector implements AutoCloseable {
         final long previousCpuNs = backgroundCpuNs;
         final long foregroundCpuNs = THREADS.getThreadCpuTime(owner.getId())
                 + (owner.equals(Thread.currentThread()) ? 0 : THREADS.getCurrentThreadCpuTime());
-        backgroundCpuNs = SchedulerStats.processCpuNs() - foregroundCpuNs;
+        backgroundCpuNs = SchedulerStats.processCpuNs() - foregroundCpuNs - shortPreemptionsNs.getAcquire();
         final long first = drained;
         drained = written.getAcquire();
         if (drained - first >= CAPACITY) {
@@ -147,7 +152,7 @@ public final class StallDetector implements AutoCloseable {
         for (int i = 0; i < intervals.length; i += 2) {
             System.arraycopy(ring, slot(first + i / 2), intervals, i, 2);
         }
-        return Optional.of(new StallLog(intervals, Math.max(0, backgroundCpuNs - previousCpuNs)));
+        return Optional.of(new StallLog(intervals, backgroundCpuNs - previousCpuNs));
     }
 
     private static int slot(final long index) {

@@ -18,8 +18,8 @@ public record StallWindow(StallLog log, long startNs, long endNs) {
         return log.maxNs(startNs, endNs);
     }
 
-    /** Returns the CPU time of the other threads of client and server, divided by the duration; can exceed 1. */
+    /** Returns the part of {@link #stalledFraction()} that other threads of client and server may have caused. */
     public double backgroundFraction() {
-        return (double) log.backgroundCpuNs() / (endNs - startNs);
+        return Math.min(stalledFraction(), (double) Math.max(0, log.backgroundCpuNs()) / (endNs - startNs));
     }
 }

@@ -28,7 +28,9 @@ import org.openjdk.jmh.annotations.Warmup;
             BenchmarkJvm.NATIVE_ACCESS,
             BenchmarkJvm.COLLECTOR,
             BenchmarkJvm.HEAP_MIN,
-            BenchmarkJvm.HEAP_MAX
+            BenchmarkJvm.HEAP_MAX,
+            BenchmarkJvm.COMPILE_QUIETLY,
+            BenchmarkJvm.COMPILE_STUBS_EARLY
         })
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -52,6 +52,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
             BenchmarkJvm.COLLECTOR,
             BenchmarkJvm.HEAP_MIN,
             BenchmarkJvm.HEAP_MAX,
+            BenchmarkJvm.COMPILE_QUIETLY,
+            BenchmarkJvm.COMPILE_STUBS_EARLY,
             BenchmarkJvm.TRACES
         })
 @Warmup(iterations = 1, time = 2)

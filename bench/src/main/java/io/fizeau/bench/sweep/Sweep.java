@@ -198,8 +198,7 @@ public final class Sweep {
 
     private JmhArguments arguments(final Duration time) {
         final List<String> arguments = new ArrayList<>(plan.jmhArguments());
-        arguments.addAll(
-                List.of("-wi", "1", "-w", SweepPlan.WARMUP.toMillis() + "ms", "-i", "1", "-r", time.toMillis() + "ms"));
+        arguments.addAll(List.of("-i", "1", "-r", time.toMillis() + "ms"));
         return JmhArguments.parse(arguments);
     }
 

@@ -36,8 +36,8 @@ public record SweepPlan(
         int repeats,
         Duration probeTime,
         List<String> jmhArguments) {
-    /** Each fork warms itself up. */
-    static final Duration WARMUP = Duration.ofMillis(500);
+    /** The typical duration of a probe's adaptive warm-up, for estimates. */
+    private static final Duration WARMUP = Duration.ofSeconds(7);
 
     /** No probe is longer: what cannot be told by then is left open. */
     static final Duration LONGEST_PROBE = Duration.ofSeconds(12);

@@ -14,8 +14,16 @@ public record EffectiveSettings(Settings options, int batchBytes, String driverM
     /** The mode of a driver in another process, whose threads the harness can neither count nor pin. */
     public static final String EXTERNAL_DRIVER = "external";
 
+    /** The mode of an embedded driver that runs on the thread that polls the node. */
+    public static final String INVOKER_DRIVER = "invoker";
+
     /** Creates the settings of a transport that has no media driver. */
     public EffectiveSettings(final Settings options, final int batchBytes) {
         this(options, batchBytes, "");
+    }
+
+    /** Returns whether a media driver runs on threads other than the caller's. */
+    public boolean hasDriverThreads() {
+        return !driverMode.isEmpty() && !driverMode.equals(INVOKER_DRIVER);
     }
 }

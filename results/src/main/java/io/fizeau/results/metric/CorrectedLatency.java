@@ -35,7 +35,9 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         if (lowNs > MAX_POINT_RATIO * highNs) {
             return new CorrectedLatency(lowNs, rawNs);
         }
-        return new CorrectedLatency(highNs > MAX_POINT_RATIO * lowNs ? lowNs : highNs, highNs);
+        // Both are upper bounds. Exclusion can raise a percentile, because it also removes fast messages.
+        final double upperNs = rawNs < highNs ? rawNs : highNs;
+        return new CorrectedLatency(upperNs > MAX_POINT_RATIO * lowNs ? lowNs : upperNs, upperNs);
     }
 
     /**

@@ -64,7 +64,7 @@ public final class ConnectionSetUps implements AutoCloseable {
      * Until so many more connections were made, used and closed since the last call.
      *
      * @param connections how many; what was made beyond the last call's number counts for this one.
-     * @return how many there have been in all.
+     * @return how many there have been since {@link #reset()}.
      * @throws TransportException if one cannot be made in time, or brings back something else than was sent.
      */
     public long advance(final int connections) {
@@ -102,7 +102,8 @@ public final class ConnectionSetUps implements AutoCloseable {
     public void reset() {
         lanes.forEach(SetUpLane::abandon);
         poll();
-        target = done;
+        done = 0;
+        target = 0;
         opened.reset();
         answered.reset();
     }
