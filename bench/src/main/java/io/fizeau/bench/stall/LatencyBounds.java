@@ -74,7 +74,7 @@ public record LatencyBounds(
                 high.record(rawNs[i]);
             }
         }
-        return new LatencyBounds(subtractStalls(messages, rawNs, stalls.log()), high.take(), Optional.of(independence));
+        return new LatencyBounds(subtractStalls(messages, rawNs, windows), high.take(), Optional.of(independence));
     }
 
     /** Returns the fraction of the messages that {@link #high()} excludes, from 0 to 1. */

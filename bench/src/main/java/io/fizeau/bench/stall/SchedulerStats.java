@@ -44,8 +44,7 @@ final class SchedulerStats implements AutoCloseable {
     }
 
     /** Returns the CPU time of this process, including ended threads. The JDK's own value has a resolution of 10 ms. */
-    static long processCpuNs() {
-        final long[] timespec = new long[2];
+    static long processCpuNs(final long[] timespec) {
         LibC.clock_gettime(CLOCK_PROCESS_CPUTIME_ID, timespec);
         return timespec[0] * 1_000_000_000L + timespec[1];
     }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.stall;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
@@ -30,11 +31,14 @@ public final class StallDetector implements AutoCloseable {
     private static final long SAMPLE_INTERVAL_NS = 4_000_000;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final GarbageCollectorMXBean[] COLLECTORS =
+            ManagementFactory.getGarbageCollectorMXBeans().toArray(GarbageCollectorMXBean[]::new);
     private static final AtomicInteger OPEN_COUNT = new AtomicInteger();
 
     private final @Nullable SchedulerStats stats;
     private final Thread owner = Thread.currentThread();
     private final long[] ring;
+    private final long[] timespec = new long[2];
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong shortPreemptionsNs = new AtomicLong();
 
@@ -43,6 +47,8 @@ public final class StallDetector implements AutoCloseable {
     private long heartbeatNs;
     private long sampleNs;
     private long sampleCpuNs;
+    private long sampleProcessCpuNs;
+    private long gcCount;
 
     // Guarded by this.
     private long drained;
@@ -110,9 +116,16 @@ public final class StallDetector implements AutoCloseable {
         final long runQueueNs = counters.runQueueNs();
         counters.update();
         final long cpuNs = THREADS.getCurrentThreadCpuTime();
-        final long stalledNs = counters.voluntarySwitches() == voluntarySwitches
-                ? nowNs - sampleNs - (cpuNs - sampleCpuNs)
-                : counters.runQueueNs() - runQueueNs;
+        final long processCpuNs = SchedulerStats.processCpuNs(timespec);
+        final long stalledNs;
+        if (counters.voluntarySwitches() == voluntarySwitches) {
+            stalledNs = nowNs - sampleNs - (cpuNs - sampleCpuNs);
+        } else {
+            // The host prolongs a GC pause by the time in which no thread of the process has a CPU.
+            final long gcStalledNs = hasCollected() ? nowNs - sampleNs - (processCpuNs - sampleProcessCpuNs) : 0;
+            stalledNs = Math.max(gcStalledNs, counters.runQueueNs() - runQueueNs);
+        }
+        sampleProcessCpuNs = processCpuNs;
         sampleNs = nowNs;
         sampleCpuNs = cpuNs;
         final long gapNs = nowNs - heartbeatNs;
@@ -142,7 +155,7 @@ public final class StallDetector implements AutoCloseable {
         final long previousCpuNs = backgroundCpuNs;
         final long foregroundCpuNs = THREADS.getThreadCpuTime(owner.getId())
                 + (owner.equals(Thread.currentThread()) ? 0 : THREADS.getCurrentThreadCpuTime());
-        backgroundCpuNs = SchedulerStats.processCpuNs() - foregroundCpuNs - shortPreemptionsNs.getAcquire();
+        backgroundCpuNs = SchedulerStats.processCpuNs(new long[2]) - foregroundCpuNs - shortPreemptionsNs.getAcquire();
         final long first = drained;
         drained = written.getAcquire();
         if (drained - first >= CAPACITY) {
@@ -153,6 +166,15 @@ public final class StallDetector implements AutoCloseable {
             System.arraycopy(ring, slot(first + i / 2), intervals, i, 2);
         }
         return Optional.of(new StallLog(intervals, backgroundCpuNs - previousCpuNs));
+    }
+
+    private boolean hasCollected() {
+        final long previous = gcCount;
+        gcCount = 0;
+        for (final GarbageCollectorMXBean collector : COLLECTORS) {
+            gcCount += collector.getCollectionCount();
+        }
+        return gcCount != previous;
     }
 
     private static int slot(final long index) {
