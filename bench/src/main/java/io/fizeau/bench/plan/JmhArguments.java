@@ -49,7 +49,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
     /** The typical duration of the adaptive warm-up and of the waits for the JIT compilers, for estimates. */
-    static final Duration COMPILING = Duration.ofMillis(3_650);
+    static final Duration COMPILING = Duration.ofMillis(4_650);
 
     private static final Set<String> PRINTS_ONLY = Set.of("-l", "-lp", "-lprof", "-lrf", "-h");
 

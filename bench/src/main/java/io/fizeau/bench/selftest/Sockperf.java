@@ -8,6 +8,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.transports.link.namespace.Command;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.NetworkChannel;
@@ -108,8 +109,8 @@ record Sockperf(Path program, CpuPlacement placement) {
 
     private static int freePort(final Protocol protocol) throws IOException {
         try (NetworkChannel channel = protocol == Protocol.TCP ? ServerSocketChannel.open() : DatagramChannel.open()) {
-            return ((InetSocketAddress)
-                            channel.bind(new InetSocketAddress(LOOPBACK, 0)).getLocalAddress())
+            return ((InetSocketAddress) channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                            .getLocalAddress())
                     .getPort();
         }
     }

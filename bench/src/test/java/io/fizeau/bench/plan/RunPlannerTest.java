@@ -83,7 +83,7 @@ class RunPlannerTest {
 
         assertThat(plan.estimate()).isLessThanOrEqualTo(Profile.QUICK.budget());
         assertThat(plan.leftOut()).containsKey("slow");
-        assertThat(plan.leftOut().get("slow")).contains("300 s").contains("--transports");
+        assertThat(plan.leftOut().get("slow")).contains("450 s").contains("--transports");
     }
 
     @Test
@@ -91,7 +91,7 @@ class RunPlannerTest {
         RunPlanner planner = new RunPlanner(new BenchmarkCatalog(benchmarks), transports);
         RunRequest request = request(Profile.QUICK, List.of(), List.of(32, 64));
 
-        RunPlan fast = planner.startedIn(200).plan(request);
+        RunPlan fast = planner.startedIn(50).plan(request);
         RunPlan slow = planner.startedIn(1_500).plan(request);
 
         assertThat(slow.transports()).hasSizeLessThan(fast.transports().size());

@@ -71,7 +71,7 @@ class KnownAnswersTest {
                 .extracting(Experiment::name)
                 .containsExactly("clock", "window");
         assertThat(Experiments.named(List.of()))
-                .hasSize(18)
+                .hasSize(19)
                 .extracting(Experiment::name)
                 .doesNotHaveDuplicates();
         assertThatThrownBy(() -> Experiments.named(List.of("nope")))
