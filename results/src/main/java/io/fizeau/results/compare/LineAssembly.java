@@ -8,11 +8,14 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measure.Direction;
 import io.fizeau.results.metric.Measures;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.stats.RankComparison;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.validity.TailWarning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,6 +81,10 @@ final class LineAssembly {
                     row.candidate(),
                     isInvalid ? ComparisonVerdict.INVALID : ComparisonVerdict.SESSION_CONFOUNDED,
                     reasons);
+        }
+        if (Stream.of(base, candidate).allMatch(side -> measure.ofFork().isMedianCensored(forks(side)))) {
+            reasons.add(measure.name() + " is a lower bound on both sides: missing messages count as the deadline");
+            return line(row, measure, base, candidate, ComparisonVerdict.NO_VERDICT, reasons);
         }
         return line(row, measure, base, candidate, ComparisonVerdict.INCONCLUSIVE, reasons);
     }
@@ -181,6 +188,15 @@ final class LineAssembly {
         if (summary.isPresent() && summary.count() < all) {
             reasons.add(side + ": " + (all - summary.count()) + " of " + all + " forks have no " + measure.name()
                     + " and do not count");
+        }
+        final long unsettled = sessions.stream()
+                .mapToLong(session -> WarmUpMetrics.unsettledForks(session.row()))
+                .sum();
+        if (unsettled > 0) {
+            reasons.add(side + ": warm-up had not settled in " + unsettled + " of " + all + " forks");
+        }
+        if (forks(sessions).stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
+            reasons.add(side + ": " + TailWarning.LEGACY_CORRECTION.text());
         }
         if (summary.uncertain() > 0) {
             reasons.add(side + ": " + measure.name() + " is uncertain in " + summary.uncertain() + " of " + all

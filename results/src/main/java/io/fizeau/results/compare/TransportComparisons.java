@@ -152,8 +152,10 @@ public final class TransportComparisons {
                 reference.key(),
                 basis,
                 Stream.of(row, reference)
-                        .anyMatch(side ->
-                                ForkMetrics.over(side, metric(side, basis)).isMedianUncertain()),
+                                .anyMatch(side -> ForkMetrics.over(side, metric(side, basis))
+                                        .isMedianUncertain())
+                        || Stream.of(row, reference)
+                                .allMatch(side -> metric(side, basis).isMedianCensored(side.okForks())),
                 PairedRatio.of(values[0], values[1]),
                 0,
                 Double.NaN,
@@ -191,7 +193,7 @@ public final class TransportComparisons {
      * @param row the row.
      * @param reference the row it is compared with; itself for the reference.
      * @param basis of both sides.
-     * @param isUncertain whether the median of either side is uncertain, which rules out a verdict.
+     * @param isUncertain whether the median of either side is uncertain or both are censored, which rules out a verdict.
      * @param ratio row over reference, of the median round trip or of the p99 under load.
      * @param family how many comparisons Holm's correction took together.
      * @param holmP the p-value of the paired t test after Holm's correction; NaN where there is no test.

@@ -52,9 +52,9 @@ public record History(
             Summary value,
             Validity validity,
             List<String> machineChanges) {
-        /** {@return whether it takes part in change points: it is valid and has a value} */
+        /** {@return whether it takes part in change points: it is valid and has a value that is not uncertain} */
         public boolean counts() {
-            return validity.isValid() && value.isPresent();
+            return validity.isValid() && value.isPresent() && !value.isMedianUncertain();
         }
     }
 }

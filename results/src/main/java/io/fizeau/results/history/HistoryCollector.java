@@ -201,6 +201,9 @@ final class HistoryCollector {
                     .filter(i -> points.get(i).counts())
                     .toArray();
             final List<String> remarks = new ArrayList<>();
+            if (points.stream().anyMatch(point -> point.value().isMedianUncertain())) {
+                remarks.add("runs with an uncertain value (~) do not count as valid runs");
+            }
             final int first = Math.max(0, counting.length - EDivisive.MOST_VALUES);
             if (first > 0) {
                 remarks.add("changes are looked for among the last " + EDivisive.MOST_VALUES + " of " + counting.length

@@ -50,7 +50,7 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         final List<ForkResult> forks =
                 row.okForks().stream().filter(OpenLoopMetrics::isRateReached).toList();
         final Summary low = ForkMetrics.over(forks, lowerBound(point));
-        final Summary high = ForkMetrics.over(forks, upperEstimate(point));
+        final Summary high = ForkMetrics.over(forks, upperEstimate(row, point));
         if (forks.isEmpty() || low.count() < forks.size() || high.count() < forks.size()) {
             return Optional.empty();
         }
@@ -69,9 +69,9 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     static Optional<ForkMetric> comparable(final Row row, final String point) {
         return of(row, point)
                 .filter(value -> value.isPoint() && !value.isUncertain)
-                .filter(value -> Math.abs(meanLog(row, upperEstimate(point)) - meanLog(row, lowerBound(point)))
+                .filter(value -> Math.abs(meanLog(row, upperEstimate(row, point)) - meanLog(row, lowerBound(point)))
                         <= Math.log(MAX_POINT_RATIO))
-                .map(value -> upperEstimate(point));
+                .map(value -> upperEstimate(row, point));
     }
 
     private static double meanLog(final Row row, final ForkMetric metric) {
@@ -87,8 +87,27 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         return new Percentile(StallMetrics.CORRECTED_LOW, point).where(OpenLoopMetrics::isRateReached);
     }
 
-    private static ForkMetric upperEstimate(final String point) {
-        return new Percentile(StallMetrics.CORRECTED, point).where(OpenLoopMetrics::isRateReached);
+    /** Applies the raw bound to each fork, so that tables, comparisons and exports use the same values. */
+    private static ForkMetric upperEstimate(final Row row, final String point) {
+        final Percentile corrected = new Percentile(StallMetrics.CORRECTED, point);
+        final Percentile raw = Percentile.of(row, point);
+        final ForkMetric bounded = new ForkMetric() {
+            @Override
+            public double applyAsDouble(final ForkResult fork) {
+                return Math.min(corrected.applyAsDouble(fork), raw.applyAsDouble(fork));
+            }
+
+            @Override
+            public boolean isUncertain(final ForkResult fork) {
+                return corrected.isUncertain(fork);
+            }
+
+            @Override
+            public boolean isCensored(final ForkResult fork) {
+                return corrected.isCensored(fork);
+            }
+        };
+        return bounded.where(OpenLoopMetrics::isRateReached);
     }
 
     /** Returns the text of a table cell, such as {@code 14.6 us} or {@code ~20.1 us-2.05 ms}. */

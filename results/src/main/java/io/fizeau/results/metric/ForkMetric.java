@@ -1,6 +1,7 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
@@ -15,6 +16,16 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
      */
     default boolean isUncertain(final ForkResult fork) {
         return false;
+    }
+
+    /** Returns whether the value is only a lower bound, because missing messages count as the deadline. */
+    default boolean isCensored(final ForkResult fork) {
+        return false;
+    }
+
+    /** Returns whether at least half of the forks are censored. The ratio of two such values is unknown. */
+    default boolean isMedianCensored(final List<ForkResult> forks) {
+        return 2 * forks.stream().filter(this::isCensored).count() >= Math.max(1, forks.size());
     }
 
     /**
@@ -33,6 +44,11 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
             @Override
             public boolean isUncertain(final ForkResult fork) {
                 return isCounted.test(fork) && all.isUncertain(fork);
+            }
+
+            @Override
+            public boolean isCensored(final ForkResult fork) {
+                return isCounted.test(fork) && all.isCensored(fork);
             }
         };
     }

@@ -44,6 +44,12 @@ public record Percentile(String latency, String point) implements ForkMetric {
                 : latency.equals(RESPONSE) && OpenLoopMetrics.isSpoiled(fork, point);
     }
 
+    @Override
+    public boolean isCensored(final ForkResult fork) {
+        return (latency.equals(RESPONSE) || Basis.of(latency) == Basis.CORRECTED)
+                && OpenLoopMetrics.isBound(fork, point);
+    }
+
     private double percent() {
         return point.equals(MAX) ? 100 : Double.parseDouble(point.substring(1));
     }

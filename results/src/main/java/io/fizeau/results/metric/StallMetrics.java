@@ -46,6 +46,15 @@ public final class StallMetrics {
         return ForkMetrics.merged(fork, fork.secondary(MAX).isPresent() ? MAX : LEGACY_MAX);
     }
 
+    /** Returns whether a fork may have removed stalls from metrics that are now raw. Such builds had no JIT metric. */
+    public static boolean hasLegacyCorrection(final ForkResult fork) {
+        return fork.secondary(WarmUpMetrics.JIT).isEmpty()
+                && (fork.secondary("balancing:mean").isPresent()
+                        || fork.secondary("failover:gap").isPresent()
+                        || (fork.secondary("hit.estimated:max").isPresent()
+                                && fork.secondary(LEGACY_FRACTION).isPresent()));
+    }
+
     /** Returns whether a label belongs to the Kaplan-Meier estimates of earlier versions, which are ignored. */
     static boolean isObsolete(final String label) {
         return label.startsWith("undisturbed") || label.equals("censored");

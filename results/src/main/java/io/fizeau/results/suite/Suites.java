@@ -68,7 +68,7 @@ public final class Suites {
     public static final Suite OPEN_LOOP = suite(
                     "openloop", "OpenLoopBenchmark.offered", "Open loop", Plan.STANDARD, Reference.NONE)
             .with(
-                    "open loop: latency from when a message was due, median over forks; late: of the generator, p99;"
+                    "open loop: latency from when a message was due, median over forks; max: of all forks; late: of the generator, p99;"
                             + " missing: lost or never sent, counted as at least the deadline; -: the rate was not reached.",
                     new Column("open loop", TEXT, "transport", "variant"),
                     new Column("offered/s", PARAMETER, "rate"),

@@ -214,17 +214,19 @@ final class SuiteLines {
     private static Set<String> lowerBounds(final Suite suite, final Row row) {
         final Set<String> bounds = new LinkedHashSet<>();
         if (suite.values().contains("missing")) {
-            Map.of("p50Ns", "p50", "p99Ns", "p99", "p999Ns", "p99.9", "maxNs", "max")
-                    .forEach((name, point) -> {
-                        final ForkMetric latency = SuiteValues.latency(row, point);
-                        final Summary ifHigher = ForkMetrics.over(
-                                row,
-                                fork -> latency.applyAsDouble(fork)
-                                        + (OpenLoopMetrics.isBound(fork, point) ? FAR_BEYOND_NS : 0));
-                        if (ifHigher.median() > ForkMetrics.over(row, latency).median()) {
-                            bounds.add(name);
-                        }
-                    });
+            if (row.okForks().stream().anyMatch(SuiteValues.latency(row, "max")::isCensored)) {
+                bounds.add("maxNs");
+            }
+            Map.of("p50Ns", "p50", "p99Ns", "p99", "p999Ns", "p99.9").forEach((name, point) -> {
+                final ForkMetric latency = SuiteValues.latency(row, point);
+                final Summary ifHigher = ForkMetrics.over(
+                        row,
+                        fork -> latency.applyAsDouble(fork)
+                                + (OpenLoopMetrics.isBound(fork, point) ? FAR_BEYOND_NS : 0));
+                if (ifHigher.median() > ForkMetrics.over(row, latency).median()) {
+                    bounds.add(name);
+                }
+            });
         }
         return bounds;
     }

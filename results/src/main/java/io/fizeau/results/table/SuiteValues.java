@@ -46,9 +46,15 @@ final class SuiteValues {
     static Summary of(final Row row, final String name) {
         return switch (name) {
             case "due" -> total(row, fork -> OpenLoopMetrics.count(fork, "due"));
+            case "maxNs" -> maxOfForks(row, latency(row, "max"));
             case "missing" -> total(row, OpenLoopMetrics::missing);
             default -> ForkMetrics.over(row, metric(row, name));
         };
+    }
+
+    private static Summary maxOfForks(final Row row, final ForkMetric metric) {
+        final double max = ForkMetrics.over(row, metric).max();
+        return ForkMetrics.over(row, metric.where(fork -> metric.applyAsDouble(fork) >= max));
     }
 
     private static Summary total(final Row row, final ForkMetric metric) {
@@ -60,7 +66,7 @@ final class SuiteValues {
             case "p50Ns" -> latency(row, "p50");
             case "p99Ns" -> latency(row, "p99");
             case "p999Ns" -> latency(row, "p99.9");
-            case "maxNs" -> latency(row, "max");
+
             case "latenessP99Ns" -> new Percentile("lateness", "p99").where(OpenLoopMetrics::isRateReached);
             case "perSecond", "achievedPerSecond" -> ForkMetrics::perSecond;
             case "megabytesPerSecond" ->

@@ -8,6 +8,7 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Suites;
 import io.fizeau.results.validity.Validity.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ enum Invariant {
         return Stream.of(
                         Stream.concat(forks.stream().flatMap(Invariant::percentiles), displayedPercentiles(row)),
                         forks.stream().flatMap(fork -> Stream.concat(durations(row, fork), counters(fork))),
-                        forks.stream().flatMap(Invariant::linkRate),
+                        forks.stream().flatMap(fork -> linkRate(run, row, fork)),
                         rounds(run, row))
                 .flatMap(found -> found.findFirst().stream())
                 .toList();
@@ -126,20 +127,31 @@ enum Invariant {
     }
 
     /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
-    private static Stream<Violation> linkRate(final ForkResult fork) {
+    private static Stream<Violation> linkRate(final Run run, final Row row, final ForkResult fork) {
         final Matcher rate = RATE.matcher(fork.note("impairment"));
         if (!rate.find()) {
             return Stream.empty();
         }
         final double linkMbit =
                 Double.parseDouble(rate.group(1)) * MBIT_PER_UNIT.getOrDefault(rate.group(2), Double.NaN);
-        final double goodputMbit = ForkMetrics.secondary(fork, "goodput");
+        final double goodputMbit = isStreamOverLink(run, row, fork)
+                ? ForkMetrics.perSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
+                : ForkMetrics.secondary(fork, "goodput");
         return goodputMbit > BURST_TOLERANCE * linkMbit
                 ? LINK_RATE.violation(
                         "goodput",
                         "goodput " + Figures.significant(goodputMbit) + " > " + Figures.significant(linkMbit)
                                 + " Mbit/s")
                 : Stream.empty();
+    }
+
+    /** Only a stream's score counts delivered messages. That of an open loop includes those in buffers and lost ones. */
+    private static boolean isStreamOverLink(final Run run, final Row row, final ForkResult fork) {
+        return Suites.ONE_WAY.holds(row.key().benchmark())
+                && fork.note("server").equals("process")
+                && run.transport(row.key())
+                        .filter(transport -> transport.guarantees().contains("cross-host"))
+                        .isPresent();
     }
 
     private static Stream<Violation> rounds(final Run run, final Row row) {

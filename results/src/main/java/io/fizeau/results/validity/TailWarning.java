@@ -25,7 +25,9 @@ public enum TailWarning {
     /** Other threads of the client or the server used a significant amount of CPU time. */
     OWN_THREADS("other threads of the client or server used the CPUs; their delays are not corrected"),
     /** The p99 is close to or below that of the in-process baseline with the same parameters. */
-    NOISE_FLOOR("p99 is at the noise floor of this machine: the in-process baseline is not clearly faster");
+    NOISE_FLOOR("p99 is at the noise floor of this machine: the in-process baseline is not clearly faster"),
+    /** The fork removed stalls from its only distribution, so the raw values cannot be recovered. */
+    LEGACY_CORRECTION("not raw: an earlier build removed host stalls from balancing, caching, failover and hit times");
 
     private static final double MAX_OWN_FRACTION = 0.01;
     private static final double MAX_FLOOR_RATIO = 1.5;
@@ -52,6 +54,7 @@ public enum TailWarning {
             case DEPENDENT_STALLS ->
                 row.okForks().stream().anyMatch(fork -> ForkMetrics.count(fork, StallMetrics.DEPENDENT) > 0);
             case STALLS_FOLLOW_TRANSPORT -> isStalledMoreThanPeers(run, row);
+            case LEGACY_CORRECTION -> row.okForks().stream().anyMatch(StallMetrics::hasLegacyCorrection);
             case OWN_THREADS ->
                 ForkMetrics.over(row, fork -> ForkMetrics.merged(fork, StallMetrics.OWN))
                                 .median()

@@ -3,10 +3,15 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.compare.RunComparison.Side;
+import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
+import io.fizeau.results.metric.Measures;
 import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Suite;
@@ -18,6 +23,7 @@ import io.fizeau.results.validity.TailWarning;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,6 +131,84 @@ class StallCorrectionTest {
         row("shm", round -> p99(110, 120, 900));
         row("udp", round -> p99(110, 400, 900));
         assertWarned(TailWarning.NOISE_FLOOR, "shm");
+    }
+
+    @Test
+    void shouldCompareTheCorrectedValueThatTheTableShows() {
+        row("udp", round -> p99(100, 120, 105));
+        final Row row = RunReader.read(builder.write()).rows().get(0);
+        assertThat(Measures.find(row, Measures.CORRECTED_P99)
+                        .orElseThrow()
+                        .of(row.forks().get(0)))
+                .isEqualTo(CorrectedLatency.of(row, "p99").orElseThrow().highNs())
+                .isEqualTo(105);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, EQUIVALENT", "50, NO_VERDICT"})
+    void shouldGiveNoVerdictIfBothSidesAreCensoredAtTheDeadline(final double lost, final Verdict expected) {
+        final List<Side> sides = new ArrayList<>();
+        for (final String side : List.of("base", "candidate")) {
+            builder = new RunFolderBuilder(temp.resolve(side));
+            builder.manifest()
+                    .put("label", side)
+                    .putObject("interleaved")
+                    .put("id", "pair")
+                    .put("side", side);
+            for (final String transport : List.of("tcp-nio", "udp")) {
+                row(transport, round -> {
+                    final double p99Ns = 900 + (round + side.length() + transport.length()) % 3;
+                    final Map<String, Double> metrics = p99(p99Ns, p99Ns, p99Ns);
+                    metrics.putAll(Map.of(
+                            "ledger:due",
+                            1e3,
+                            "ledger:accepted",
+                            1e3,
+                            "ledger:onTime",
+                            1e3 - lost,
+                            "ledger:lost",
+                            lost));
+                    return metrics;
+                });
+            }
+            sides.add(new Side(side, List.of(RunReader.read(builder.write()))));
+        }
+        assertThat(RunComparisons.of(sides.get(0), sides.get(1), RunComparisons.ComparisonOptions.standard())
+                        .lines())
+                .filteredOn(line -> line.measure().name().startsWith("p99"))
+                .extracting(line -> line.verdict().name())
+                .containsOnly(expected.name());
+        assertSecondRow(Basis.CORRECTED, expected);
+    }
+
+    @Test
+    void shouldShowTheMaxOfAllForks() {
+        row("udp", round -> Map.of("response:max", round == 1 ? 900.0 : 100.0));
+        assertThat(RunTable.of(RunReader.read(builder.write()))
+                        .lines()
+                        .get(0)
+                        .value("maxNs")
+                        .median())
+                .isEqualTo(900);
+    }
+
+    @Test
+    void shouldWarnOfUnsettledForksInAComparison() {
+        row("udp", round -> p99(100, 100, 900));
+        final Path base = builder.write();
+        builder = new RunFolderBuilder(temp.resolve("candidate"));
+        builder.manifest().put("label", "candidate");
+        row("udp", round -> Map.of("response:max", 1e3, WarmUpMetrics.TIMED_OUT, 1.0));
+        assertThat(execute("compare", base, builder.write(), "--format=csv"))
+                .contains("candidate: warm-up had not settled")
+                .doesNotContain("base: warm-up");
+    }
+
+    @Test
+    void shouldWarnIfAnEarlierBuildRemovedStallsInTheFork() {
+        row("udp", round -> Map.of("balancing:mean", 1.0));
+        row("shm", round -> Map.of("balancing:mean", 1.0, WarmUpMetrics.JIT, 0.0));
+        assertWarned(TailWarning.LEGACY_CORRECTION, "udp");
     }
 
     private void assertWarned(final TailWarning warning, final String transport) {

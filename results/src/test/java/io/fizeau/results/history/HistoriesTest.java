@@ -247,6 +247,17 @@ class HistoriesTest {
                 label.equals("test") ? "p50" : "", benchmark, transport, params, label, ChangeSettings.STANDARD);
     }
 
+    @Test
+    void shouldFindNoChangeInUncertainValues() {
+        final List<Run> runs = new ArrayList<>();
+        for (int day = 1; day <= 16; day++) {
+            runs.add(run(day, (day <= 8 ? 8_000 : 9_000) + day % 3 * 10));
+        }
+        final History history = only(histories(runs, HistoryOptions.of("p99.99")));
+        assertThat(history.points()).allMatch(point -> point.value().isMedianUncertain());
+        assertThat(history.changes()).isEmpty();
+    }
+
     private Run run(final int day, final double p50Ns) {
         return RunReader.read(builder(day, p50Ns).write());
     }

@@ -214,7 +214,7 @@ class RunTableTest {
                         .openLoop(1, "udp", "10k", 1_000, 1_000, 0, 8_000, 40_000)
                         .openLoop(2, "udp", "10k", 1_000, 980, 20, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("udp +10k +1000 +8.00 us +8.00-8.00 +40.0 us +~80.0 us +80.0 us");
+        assertThat(text).containsPattern("udp +10k +1000 +8.00 us +8.00-8.00 +40.0 us +~80.0 us +>=2.00 s");
     }
 
     @Test

@@ -73,6 +73,24 @@ class InvariantTest {
         assertThat(RunTable.of(run).document(true).title()).endsWith(", 2 rounds");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cross-host, process, 39000, true",
+        "cross-host, process, 45000, false",
+        "cross-host, thread, 45000, true",
+        "reliable, process, 45000, true"
+    })
+    void shouldLimitThroughputOnlyIfItCrossesTheLink(
+            final String guarantee, final String server, final double perSecond, final boolean isValid) {
+        final Run run = RunReader.read(new RunFolderBuilder(temp)
+                .transport("any", "spinning", guarantee)
+                .oneWay(0, "any", "gathered", perSecond)
+                .note("impairment", "rate=10mbit")
+                .note("server", server)
+                .write());
+        assertThat(Validity.of(run, run.rows().get(0)).isValid()).isEqualTo(isValid);
+    }
+
     static List<Path> referenceRuns() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("reference"))) {
             return files.filter(file -> file.toString().endsWith(".zip"))
