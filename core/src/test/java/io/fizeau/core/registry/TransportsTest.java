@@ -64,7 +64,8 @@ final class TransportsTest {
     @Test
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory?wiats=true"))
-                .hasMessage("memory has no option 'wiats': the known ones are waits, port, driving, sends, idle");
+                .hasMessage("memory has no option 'wiats': the known ones are waits, port, driving, sends, "
+                        + "gatherBytes, pathBytes, idle");
         assertThatThrownBy(() -> transports.resolve("memory+padding?x=1"))
                 .hasMessage("padding has no option 'x': the known ones are none");
     }
