@@ -49,7 +49,7 @@ final class CurveCharts {
     /** The line of a row, if it has a curve. */
     Stream<Line> line(final Run run, final Row row, final String name, final String colour) {
         final boolean isValid = Validity.of(run, row).isValid();
-        final List<Mark> marks = marks(run, row, OpenLoopMetrics.isOpenLoop(row) ? "response" : "service", isValid);
+        final List<Mark> marks = marks(run, row, latency(row), isValid);
         return marks.isEmpty()
                 ? Stream.empty()
                 : Stream.of(new Line(name + (isValid ? "" : " (INVALID)"), colour, Line.Kind.MEASURED, marks));
@@ -103,14 +103,15 @@ final class CurveCharts {
     private static String uncertainty(final Row row, final String latency, final double percentile) {
         final String point =
                 "p" + BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString();
-        return Percentile.POINTS.contains(point)
-                        && ForkMetrics.over(
-                                        row,
-                                        new Percentile(latency, point)
-                                                .where(fork ->
-                                                        !fork.latencies().logs().isEmpty()))
-                                .isMedianUncertain()
+        final Percentile shown =
+                latency.equals(latency(row)) ? Percentile.of(row, point) : new Percentile(latency, point);
+        return Percentile.POINTS.contains(point) && ForkMetrics.over(row, shown).isMedianUncertain()
                 ? ", uncertain (~)"
                 : "";
+    }
+
+    /** Returns the name of the distribution whose percentiles the row's table shows. */
+    private static String latency(final Row row) {
+        return OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
     }
 }

@@ -269,7 +269,10 @@ class ReceivedRunsIT {
                 .putLong(1L << 62)
                 .putDouble(1)
                 .array();
-        String log = content.names("histograms/").get(0);
+        String log = content.names("histograms/").stream()
+                .filter(name -> name.endsWith("-service.hlog"))
+                .findFirst()
+                .orElseThrow();
         Path run = content.with(log, RunContent.interval(header)).zip(temp.resolve("run.zip"));
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long beforeBytes = threads.getCurrentThreadAllocatedBytes();
