@@ -221,6 +221,7 @@ public record Choice(
      * @param isRateMissed the offered rate was not taken in any fork.
      * @param isUnusable an invalid row decides nothing, nor does one of too few forks.
      * @param why what decided it, or why it decides nothing.
+     * @param warmUpWarning present if forks were measured before they had settled.
      */
     public record Evidence(
             String run,
@@ -237,7 +238,8 @@ public record Choice(
             ChoiceVerdict verdict,
             boolean isRateMissed,
             boolean isUnusable,
-            String why) {
+            String why,
+            Optional<String> warmUpWarning) {
         /** {@return the limit that it comes nearest to, or misses by most; empty without limits, and where
          * the rate was missed or the row is of no use} */
         public Optional<LimitReading> tightest() {

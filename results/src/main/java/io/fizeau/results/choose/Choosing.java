@@ -132,6 +132,7 @@ public final class Choosing {
                 .filter(e -> e.lostShare() > 0 && !entry.guarantees().contains("reliable"))
                 .ifPresent(e -> notes.add(
                         "lost " + Figures.percent(e.lostShare()) + " of the messages, and does not promise otherwise"));
+        ruling.evidence().flatMap(Evidence::warmUpWarning).ifPresent(notes::add);
         return new Candidate(
                 entry.spec(),
                 variant,

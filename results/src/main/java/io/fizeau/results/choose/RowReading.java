@@ -7,6 +7,7 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measures;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
@@ -61,7 +62,8 @@ final class RowReading {
                 judgement.verdict,
                 judgement.isRateMissed,
                 judgement.isUnusable,
-                judgement.why));
+                judgement.why,
+                WarmUpMetrics.warning(row.okForks())));
     }
 
     private static Judgement judgement(final Run run, final Row row, final Requirements needs) {

@@ -82,6 +82,10 @@ final class LineAssembly {
                     isInvalid ? ComparisonVerdict.INVALID : ComparisonVerdict.SESSION_CONFOUNDED,
                     reasons);
         }
+        if (!batchSizes(base).equals(batchSizes(candidate))) {
+            reasons.add("the batch sizes differ: " + batchSizes(base) + " in the base, " + batchSizes(candidate)
+                    + " in the candidate");
+        }
         if (Stream.of(base, candidate).allMatch(side -> measure.ofFork().isMedianCensored(forks(side)))) {
             reasons.add(measure.name() + " is a lower bound on both sides: missing messages count as the deadline");
             return line(row, measure, base, candidate, ComparisonVerdict.NO_VERDICT, reasons);
@@ -177,6 +181,15 @@ final class LineAssembly {
                 .toList();
     }
 
+    private static String batchSizes(final List<SessionRow> sessions) {
+        return forks(sessions).stream()
+                .map(fork -> fork.note("clientBatchBytes"))
+                .map(bytes -> bytes.isEmpty() ? "not reported" : bytes + " B")
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" and "));
+    }
+
     /** Names the forks that do not count, or count with a value that is uncertain. */
     private static void addForks(
             final List<String> reasons,
@@ -189,12 +202,7 @@ final class LineAssembly {
             reasons.add(side + ": " + (all - summary.count()) + " of " + all + " forks have no " + measure.name()
                     + " and do not count");
         }
-        final long unsettled = sessions.stream()
-                .mapToLong(session -> WarmUpMetrics.unsettledForks(session.row()))
-                .sum();
-        if (unsettled > 0) {
-            reasons.add(side + ": warm-up had not settled in " + unsettled + " of " + all + " forks");
-        }
+        WarmUpMetrics.warning(forks(sessions)).ifPresent(warning -> reasons.add(side + ": " + warning));
         if (forks(sessions).stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
             reasons.add(side + ": " + TailWarning.LEGACY_CORRECTION.text());
         }

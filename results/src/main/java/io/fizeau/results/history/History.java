@@ -5,6 +5,7 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.validity.Validity;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One measure of one row over many runs.
@@ -42,6 +43,7 @@ public record History(
      * @param commit that it was built from; empty if unknown.
      * @param value the measure over the forks: median, range and how many.
      * @param validity whether the row may be believed; an invalid one takes no part in change points.
+     * @param warmUpWarning present if forks were measured before they had settled.
      * @param machineChanges what is another machine than at the point before, such as {@code kernel: 6.1.0 to 6.2.0}.
      */
     public record HistoryPoint(
@@ -51,6 +53,7 @@ public record History(
             String commit,
             Summary value,
             Validity validity,
+            Optional<String> warmUpWarning,
             List<String> machineChanges) {
         /** {@return whether it takes part in change points: it is valid and has a value that is not uncertain} */
         public boolean counts() {

@@ -7,6 +7,7 @@ import io.fizeau.results.history.History.HistoryPoint;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measures;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
@@ -125,6 +126,7 @@ final class HistoryCollector {
                         + (manifest.build().getOrDefault("gitDirty", "").equals("true") ? "-dirty" : ""),
                 ForkMetrics.over(row, measure.ofFork()),
                 Validity.of(run, row),
+                WarmUpMetrics.warning(row.okForks()),
                 List.of());
     }
 
@@ -204,6 +206,9 @@ final class HistoryCollector {
             if (points.stream().anyMatch(point -> point.value().isMedianUncertain())) {
                 remarks.add("runs with an uncertain value (~) do not count as valid runs");
             }
+            if (points.stream().anyMatch(point -> point.warmUpWarning().isPresent())) {
+                remarks.add("warm-up had not settled in some runs");
+            }
             final int first = Math.max(0, counting.length - EDivisive.MOST_VALUES);
             if (first > 0) {
                 remarks.add("changes are looked for among the last " + EDivisive.MOST_VALUES + " of " + counting.length
@@ -279,6 +284,7 @@ final class HistoryCollector {
                         point.commit(),
                         point.value(),
                         point.validity(),
+                        point.warmUpWarning(),
                         machine.changesSince(before));
             }
         }

@@ -76,7 +76,9 @@ final class HistoryDocument {
                     range(point.value(), measure),
                     Integer.toString(point.value().count()),
                     point.validity().isValid()
-                            ? "yes"
+                            ? point.warmUpWarning()
+                                    .map(warning -> "yes, but " + warning)
+                                    .orElse("yes")
                             : "NO: " + point.validity().reasons().get(0)));
         }
         if (hidden > 0) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param lowNs the lower end in nanoseconds.
  * @param highNs the upper end in nanoseconds; equal to the lower end for a point value.
- * @param isUncertain whether an estimate rests on fewer than ten messages or episodes.
+ * @param isUncertain whether an estimate rests on fewer than ten messages or episodes, or contains schedule lag.
  */
 public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain) {
     /** The largest ratio between the two estimates that still gives a point value. */
@@ -99,7 +99,10 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
 
             @Override
             public boolean isUncertain(final ForkResult fork) {
-                return corrected.isUncertain(fork);
+                // If the correction removed nothing, the schedule lag is the generator's own.
+                return corrected.isUncertain(fork)
+                        || (OpenLoopMetrics.isSpoiled(fork, point)
+                                && raw.applyAsDouble(fork) <= MAX_POINT_RATIO * corrected.applyAsDouble(fork));
             }
 
             @Override

@@ -33,6 +33,9 @@ public final class Measures {
     /** The name of the stall-corrected p99. A row has this metric only if it is a certain point value. */
     public static final String CORRECTED_P99 = "p99.corrected";
 
+    private static final Set<String> BOUNDS_OF_P99 =
+            Set.of(StallMetrics.CORRECTED + ":p99", StallMetrics.CORRECTED_LOW + ":p99");
+
     private static final String PER_SECOND = "1/s";
 
     /** What stands for the measures of a row of which no fork has a number, so that the row can still be named. */
@@ -104,12 +107,17 @@ public final class Measures {
         row.okForks()
                 .forEach(fork -> fork.result()
                         .ifPresent(result -> labels.addAll(result.secondary().keySet())));
+        // A fork omits an uncertain percentile. Without it, only the optimistic lower bound would be exported.
+        labels.addAll(BOUNDS_OF_P99);
         return labels.stream().flatMap(label -> secondary(row, label).stream()).toList();
     }
 
     private static Optional<Measure> secondary(final Row row, final String label) {
         if (label.equals(CORRECTED_P99)) {
             return CorrectedLatency.comparable(row, "p99").map(metric -> time(label, metric));
+        }
+        if (BOUNDS_OF_P99.contains(label)) {
+            return Optional.of(new Measure(label, "ns", Direction.NEITHER, reading(label, "ns")));
         }
         // JMH repeats the percentiles of its samples as secondary metrics of every row in SampleTime.
         if (label.matches("p\\d\\.\\d+") || StallMetrics.isObsolete(label)) {

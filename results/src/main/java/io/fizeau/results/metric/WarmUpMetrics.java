@@ -1,7 +1,10 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.document.Figures;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import java.util.List;
+import java.util.Optional;
 
 /** The secondary results that describe a fork's warm-up. Stateless. */
 public final class WarmUpMetrics {
@@ -23,7 +26,21 @@ public final class WarmUpMetrics {
         return row.okForks().stream().filter(WarmUpMetrics::isUnsettled).count();
     }
 
+    /** Returns the warning for a group of successful forks, or empty if all had settled. */
+    public static Optional<String> warning(final List<ForkResult> forks) {
+        final long unsettled = forks.stream().filter(WarmUpMetrics::isUnsettled).count();
+        return unsettled == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "warm-up had not settled in " + unsettled + " of " + Figures.counted(forks.size(), "fork"));
+    }
+
     private static boolean isUnsettled(final ForkResult fork) {
-        return ForkMetrics.secondary(fork, TIMED_OUT) > 0 || ForkMetrics.secondary(fork, JIT) > MAX_JIT_FRACTION;
+        return isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT));
+    }
+
+    /** Returns whether the values of {@link #TIMED_OUT} and {@link #JIT} mark a fork; NaN stands for an unknown value. */
+    public static boolean isUnsettled(final double timedOut, final double jitFraction) {
+        return timedOut > 0 || jitFraction > MAX_JIT_FRACTION;
     }
 }

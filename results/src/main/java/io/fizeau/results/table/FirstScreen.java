@@ -118,6 +118,7 @@ public final class FirstScreen {
         return Stream.concat(
                         groups().entrySet().stream()
                                 .filter(group -> group.getValue().size() > 1)
+                                .filter(group -> group.getValue().stream().anyMatch(FirstScreen::hasLatencyRow))
                                 .map(group -> group.getKey() + ": " + sentence(group.getValue())),
                         LossAnswers.of(table.lines()).stream())
                 .map(sentence -> new Fact(ANSWER, sentence))
@@ -128,6 +129,13 @@ public final class FirstScreen {
     public Map<String, List<SuiteLine>> groups() {
         return lines.stream()
                 .collect(Collectors.groupingBy(FirstScreen::heading, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** A line of the round-trip table can consist of a throughput row alone. */
+    private static boolean hasLatencyRow(final SuiteLine line) {
+        return RunTable.isOpenLoop(line)
+                || line.comparison().isPresent()
+                || line.value("p50Ns").isPresent();
     }
 
     private boolean isFloor(final SuiteLine line) {
@@ -256,7 +264,7 @@ public final class FirstScreen {
         if (hasBatches) {
             columns.add(Grid.Column.right("batch"));
         }
-        columns.add(Grid.Column.left("compared"));
+        columns.add(Grid.Column.left(isLoad ? "p99 compared" : "p50 compared"));
         final Grid grid = new Grid(columns.toArray(Grid.Column[]::new));
         String heading = "";
         for (final SuiteLine line : shown) {

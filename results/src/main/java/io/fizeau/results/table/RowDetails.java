@@ -12,6 +12,7 @@ import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param rows one or more.
  */
 public record RowDetails(Run run, List<Row> rows) implements Answer {
+    private static final double NS_PER_MS = 1e6;
     private static final String CSV_HEADER =
             "row,round,ok,per_second,p50_ns,p99_ns,basis,corrected_p99_low_ns,corrected_p99_high_ns,"
                     + "stalled_share,longest_stall_ns,excluded_fraction,own_cpu_fraction,reason";
@@ -88,7 +90,8 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                 List.of(new Fact(
                         "legend",
                         "stalled: fraction of run time in host stalls; longest: the longest stall; excluded: messages that the"
-                                + " correction excludes; own CPU: used by other threads of the client or server.")));
+                                + " correction excludes; own CPU: used by other threads of the client or server; JIT: CPU use of the"
+                                + " compilers during measurement; warm-up: duration of the adaptive warm-up.")));
     }
 
     private static boolean hasLatencies(final Row row) {
@@ -105,6 +108,8 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                 Grid.Column.right("longest"),
                 Grid.Column.right("excluded"),
                 Grid.Column.right("own CPU"),
+                Grid.Column.right("JIT"),
+                Grid.Column.right("warm-up"),
                 Grid.Column.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
@@ -116,18 +121,32 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                         Figures.duration(StallMetrics.maxNs(fork)),
                         Figures.percent(ForkMetrics.merged(fork, StallMetrics.EXCLUDED)),
                         Figures.percent(ForkMetrics.merged(fork, StallMetrics.OWN)),
+                        Figures.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
+                        warmUp(fork),
                         fork.entry().reason())));
         return grid;
     }
 
     private static Grid rates(final Row row) {
-        final Grid grid = new Grid(Grid.Column.right("round"), Grid.Column.right("per second"), Grid.Column.left(""));
+        final Grid grid = new Grid(
+                Grid.Column.right("round"),
+                Grid.Column.right("per second"),
+                Grid.Column.right("JIT"),
+                Grid.Column.right("warm-up"),
+                Grid.Column.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
                         Figures.count(ForkMetrics.perSecond(fork)),
+                        Figures.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
+                        warmUp(fork),
                         fork.entry().reason())));
         return grid;
+    }
+
+    private static String warmUp(final ForkResult fork) {
+        return Figures.duration(ForkMetrics.secondary(fork, WarmUpMetrics.TIME) * NS_PER_MS)
+                + (ForkMetrics.secondary(fork, WarmUpMetrics.TIMED_OUT) > 0 ? " (limit)" : "");
     }
 
     private static String round(final ForkResult fork) {

@@ -98,7 +98,7 @@ final class RunDocument {
         final boolean hasCorrected = hasCorrected(of);
         for (final Column column : columns) {
             headings.add(new Grid.Column(
-                    (isP99(column) ? "raw " : "") + column.heading(),
+                    (isP99(column) || (hasCorrected && isBeyondP99(column)) ? "raw " : "") + column.heading(),
                     column.format().isLeft(),
                     column.format().isJoined()));
             if (hasCorrected && isP99(column)) {
@@ -137,6 +137,11 @@ final class RunDocument {
         return column.format() == Format.TIME && column.values().contains("p99Ns");
     }
 
+    /** These columns follow the corrected p99, and would otherwise read as corrected too. */
+    private static boolean isBeyondP99(final Column column) {
+        return column.values().contains("p999Ns") || column.values().contains("maxNs");
+    }
+
     static boolean hasCorrected(final List<SuiteLine> lines) {
         return lines.stream().anyMatch(line -> line.correctedP99().isPresent());
     }
@@ -150,7 +155,7 @@ final class RunDocument {
                 || lines.stream().flatMap(line -> line.correctedP99().stream()).anyMatch(CorrectedLatency::isUncertain);
         return List.of(
                 table.run().hasManifest() ? Basis.LEGEND : "",
-                hasCorrected(lines) ? "corrected: without host stalls; a range if its two estimates disagree." : "",
+                hasCorrected(lines) ? "corrected: without host stalls; a range if its two bounds disagree." : "",
                 isUncertain ? "~: uncertain, because " + WHY_UNCERTAIN : "");
     }
 

@@ -49,7 +49,7 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
             + "p_wilcoxon,detectable,verdict,gathered_per_s,each_per_s,mb_per_s,client_bytes_per_op,"
             + "server_bytes_per_op,valid,reasons,remarks,guarantees,offered_rate,sent_per_s,p999_ns,max_ns,"
             + "lateness_p99_ns,due,missing,link_figures,uncertain,benchmark_full,"
-            + "basis,corrected_p99_low_ns,corrected_p99_high_ns,ratio_basis";
+            + "basis,corrected_p99_low_ns,corrected_p99_high_ns,ratio_basis,at_least";
 
     /** The values of round trips and of the open loop that have a column of their own in CSV. */
     private static final Map<String, String> CSV_NAMES = Map.ofEntries(
@@ -374,6 +374,12 @@ public record RunTable(Run run, List<SuiteLine> lines, List<OtherLine> others, L
                         ? "corrected_p99_low_ns corrected_p99_high_ns"
                         : "";
         return fields.with("link_figures", String.join(";", figures))
+                .with(
+                        "at_least",
+                        line.lowerBounds().stream()
+                                .map(name -> names.getOrDefault(name, name))
+                                .sorted()
+                                .collect(Collectors.joining(" ")))
                 .with("uncertain", Document.joined(" ", uncertain(medians), uncertainCorrected));
     }
 

@@ -149,6 +149,7 @@ final class SweepDocument {
                 final String at =
                         curve.spec() + ", " + curve.messageBytes() + " B, at " + rate(point.ratePerSecond()) + "/s: ";
                 point.validity().reasons().forEach(reason -> notes.add(at + "INVALID: " + reason));
+                point.warmUpWarning().ifPresent(warning -> notes.add(at + warning));
             }
         }
         table.run().manifest().leftOut().forEach(left -> notes.add("left out: " + left.spec() + ": " + left.reason()));

@@ -8,6 +8,7 @@ import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -88,6 +89,7 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
      * @param unclear in how many that could not be told.
      * @param whys what failed or could not be told, each once.
      * @param validity whether its forks may be believed, by the rules of a run.
+     * @param warmUpWarning present if forks were measured before they had settled.
      */
     public record Point(
             double ratePerSecond,
@@ -100,7 +102,8 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
             int failed,
             int unclear,
             List<String> whys,
-            Validity validity) {
+            Validity validity,
+            Optional<String> warmUpWarning) {
         static final String HOLDS = "holds";
         static final String FAILS = "fails";
 
@@ -268,7 +271,8 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
                         .filter(why -> !why.isEmpty())
                         .distinct()
                         .toList(),
-                Validity.of(run, row, ValidityRules.ofSweep(held + unclear == 0)));
+                Validity.of(run, row, ValidityRules.ofSweep(held + unclear == 0)),
+                WarmUpMetrics.warning(row.okForks()));
     }
 
     private static Summary latency(final Row row, final String latency, final String point) {

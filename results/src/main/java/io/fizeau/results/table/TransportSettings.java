@@ -30,7 +30,7 @@ final class TransportSettings {
         return bytes.isPresent() ? Math.round(bytes.median()) + " B" : Figures.NONE;
     }
 
-    /** Returns the driver threading modes, and a warning for each table whose rows differ in batch size. */
+    /** Returns the driver threading modes, and a warning for each table and message size whose rows differ in batch size. */
     static List<Fact> summary(final RunTable table) {
         final String drivers = table.run().rows().stream()
                 .flatMap(row -> row.okForks().stream()
@@ -45,7 +45,10 @@ final class TransportSettings {
         }
         table.lines().stream()
                 .filter(line -> line.value(BATCH_BYTES).isPresent())
-                .collect(Collectors.groupingBy(line -> line.suite().columns(), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        line -> List.of(line.suite().columns(), line.messageBytes()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values()
                 .stream()
                 .filter(lines -> lines.stream()
@@ -67,7 +70,7 @@ final class TransportSettings {
                                 end,
                                 fork.note(end + "Settings")
                                                 .replaceAll("[?&]", " ")
-                                                .replace("+", " +") + "; threads: "
+                                                .replace("+", " +") + "; transport threads: "
                                         + fork.note(end + "TransportThreads"))))
                 .distinct();
     }
@@ -89,6 +92,6 @@ final class TransportSettings {
                                 .map(line -> line.transport() + ' ' + sizeText(line.value(BATCH_BYTES)))
                                 .distinct()
                                 .collect(Collectors.joining(", "))
-                        + ". Set the same gatherBytes to compare the transports.");
+                        + ". For a fair comparison, gatherBytes and the message size must not exceed the smallest.");
     }
 }

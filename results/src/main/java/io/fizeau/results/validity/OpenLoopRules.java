@@ -7,6 +7,7 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Suites;
 import io.fizeau.results.validity.Validity.Finding;
 import java.util.List;
 import java.util.Locale;
@@ -161,10 +162,29 @@ final class OpenLoopRules {
                             "not measured.*",
                             "the link does not measure the delay it gave"));
             final String asked = row.key().params().getOrDefault("impair", NONE);
-            final Stream<Finding> findings = Stream.concat(wrong, remarks);
+            final Stream<Finding> findings =
+                    Stream.of(wrong, remarks, unsizedWindow(row, linked)).flatMap(found -> found);
             return linked.size() < row.okForks().size() && !asked.equals(NONE)
                     ? Stream.concat(findings, Stream.of(Finding.invalid("measured without the impairment " + asked)))
                     : findings;
+        }
+
+        /** Without a rate limit there is no bandwidth-delay product, and Aeron keeps its default window. */
+        private static Stream<Finding> unsizedWindow(final Row row, final List<ForkResult> linked) {
+            final boolean isUnsized = linked.stream()
+                    .filter(fork -> !fork.note("clientDriver").isEmpty())
+                    .filter(fork -> fork.note("impairment").contains("delay="))
+                    .anyMatch(fork -> List.of(fork.note("clientSettings").split("[?&+]", -1))
+                            .containsAll(List.of("pathBytes=0", "window=131072")));
+            final boolean isRate = Suites.ONE_WAY.holds(row.key().benchmark())
+                    || linked.stream()
+                            .anyMatch(fork -> fork.secondary("goodput").isPresent());
+            return isUnsized && isRate
+                    ? Stream.of(new Finding(
+                            false,
+                            "Aeron's default window of 128 KiB per RTT may limit this rate: add rate= to the impairment,"
+                                    + " or set the option window"))
+                    : Stream.empty();
         }
 
         private static Stream<Finding> remark(

@@ -8,7 +8,6 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportEntry;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.validity.Validity.Finding;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +22,9 @@ public enum TailWarning {
     /** The stalled fraction is consistently higher than that of the other transports in the same rounds. */
     STALLS_FOLLOW_TRANSPORT("stalled more than the other transports in the same rounds, so it may cause the stalls"),
     /** Other threads of the client or the server used a significant amount of CPU time. */
-    OWN_THREADS("other threads of the client or server used the CPUs; their delays are not corrected"),
-    /** The p99 is close to or below that of the in-process baseline with the same parameters. */
-    NOISE_FLOOR("p99 is at the noise floor of this machine: the in-process baseline is not clearly faster"),
+    OWN_THREADS("JIT, GC or transport threads used more than 1% of a CPU; their delays are not corrected"),
+    /** The p99 is close to that of the in-process baseline with the same parameters. */
+    NOISE_FLOOR("p99 is at the noise floor of this machine: the in-process baseline has a similar p99"),
     /** The fork removed stalls from its only distribution, so the raw values cannot be recovered. */
     LEGACY_CORRECTION("not raw: an earlier build removed host stalls from balancing, caching, failover and hit times");
 
@@ -98,13 +97,18 @@ public enum TailWarning {
     private static boolean isAtFloor(final Row row, final Row baseline) {
         final Optional<CorrectedLatency> corrected = CorrectedLatency.of(row, P99);
         final Optional<CorrectedLatency> floor = CorrectedLatency.of(baseline, P99);
-        if (corrected.isPresent() && floor.isPresent()) {
-            return corrected.get().highNs() <= MAX_FLOOR_RATIO * floor.get().lowNs();
+        if (corrected.isPresent() && floor.filter(CorrectedLatency::isPoint).isPresent()) {
+            return isSimilar(corrected.get().highNs(), floor.orElseThrow().highNs());
         }
         final Percentile raw = Percentile.of(row, P99);
-        final Summary rawFloor = ForkMetrics.over(baseline, raw);
-        return !rawFloor.isMedianUncertain()
-                && ForkMetrics.over(row, raw).median() <= MAX_FLOOR_RATIO * rawFloor.median();
+        return isSimilar(
+                ForkMetrics.over(row, raw).median(),
+                ForkMetrics.over(baseline, raw).median());
+    }
+
+    /** A row that is much faster than the baseline shows that the baseline is not the floor. */
+    private static boolean isSimilar(final double p99Ns, final double baselineNs) {
+        return Math.abs(Math.log(p99Ns / baselineNs)) <= Math.log(MAX_FLOOR_RATIO);
     }
 
     private static boolean isBaseline(final Run run, final Row row) {

@@ -249,12 +249,6 @@ public final class ValidityRules {
     }
 
     private static Stream<Finding> warmUp(final Run run, final Row row) {
-        final long unsettled = WarmUpMetrics.unsettledForks(row);
-        return unsettled == 0
-                ? Stream.empty()
-                : Stream.of(new Finding(
-                        false,
-                        "warm-up had not settled in " + unsettled + " of "
-                                + Figures.counted(row.okForks().size(), "fork")));
+        return WarmUpMetrics.warning(row.okForks()).stream().map(warning -> new Finding(false, warning));
     }
 }

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StallCorrectionTest {
     @TempDir
@@ -134,6 +135,25 @@ class StallCorrectionTest {
     }
 
     @Test
+    void shouldCompareRawWithTheNoiseFloorIfItsCorrectedValueIsARange() {
+        row("inproc", round -> p99(100, 600, 600));
+        row("shm", round -> p99(100, 700, 700));
+        row("udp", round -> p99(100, 950, 950));
+        row("uds", round -> p99(100, 100, 100));
+        assertWarned(TailWarning.NOISE_FLOOR, "shm");
+    }
+
+    @Test
+    void shouldExportAnUncertainUpperBoundWithTheLowerBound() {
+        row("udp", round -> Map.of("corrected:max", 2e7, "corrected.low:p99", 100.0, "corrected.low:max", 200.0));
+        final Row row = RunReader.read(builder.write()).rows().get(0);
+        assertThat(Measures.of(row))
+                .filteredOn(measure -> measure.name().equals("corrected:p99"))
+                .singleElement()
+                .matches(measure -> measure.ofFork().isUncertain(row.forks().get(0)));
+    }
+
+    @Test
     void shouldCompareTheCorrectedValueThatTheTableShows() {
         row("udp", round -> p99(100, 120, 105));
         final Row row = RunReader.read(builder.write()).rows().get(0);
@@ -204,6 +224,58 @@ class StallCorrectionTest {
                 .doesNotContain("base: warm-up");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"show", "show --full", "show --why=udp", "history", "choose --rate=1k --size=32 --slo=p99=1ms"})
+    void shouldWarnOfUnsettledForksInEveryCommand(final String command) {
+        row("udp", round -> {
+            final Map<String, Double> metrics = p99(100, 100, 900);
+            metrics.put(WarmUpMetrics.JIT, 0.6);
+            return metrics;
+        });
+        final List<Object> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+        arguments.add(builder.write());
+        assertThat(execute(arguments.toArray())).containsIgnoringCase("not settled");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90000, true", "20000, false"})
+    void shouldMarkACorrectedValueThatStillContainsScheduleLag(final double correctedNs, final boolean isUncertain) {
+        row("udp", round -> {
+            final Map<String, Double> metrics = p99(correctedNs, correctedNs, 100_000);
+            metrics.put("lateness:p99", 80_000.0);
+            return metrics;
+        });
+        final Row row = RunReader.read(builder.write()).rows().get(0);
+        assertThat(CorrectedLatency.of(row, "p99").orElseThrow().isUncertain()).isEqualTo(isUncertain);
+    }
+
+    @Test
+    void shouldWarnOfDifferentBatchSizesInAComparison() {
+        final Path base = builder.transport("udp", "spinning")
+                .oneWay(0, "udp", "gathered", 1e6)
+                .write();
+        builder = new RunFolderBuilder(temp.resolve("candidate"));
+        builder.manifest().put("label", "candidate");
+        builder.transport("udp", "spinning").oneWay(0, "udp", "gathered", 2e6).note("clientBatchBytes", "8192");
+        assertThat(execute("compare", base, builder.write(), "--format=csv"))
+                .contains("the batch sizes differ: not reported in the base, 8192 B in the candidate");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pathBytes=0&window=131072, true", "pathBytes=0&window=262144, false"})
+    void shouldWarnIfAeronsWindowWasNotSizedForTheLink(final String settings, final boolean isWarned) {
+        builder.transport("aeron-udp", "spinning")
+                .overLink(
+                        0,
+                        "GoodputBenchmark.stream",
+                        Map.of("transport", "aeron-udp", "impair", "delay=10ms"),
+                        Map.of("goodput", 35.0))
+                .note("clientDriver", "invoker")
+                .note("clientSettings", "aeron-udp?" + settings);
+        assertThat(execute("show", builder.write()).contains("default window")).isEqualTo(isWarned);
+    }
+
     @Test
     void shouldWarnIfAnEarlierBuildRemovedStallsInTheFork() {
         row("udp", round -> Map.of("balancing:mean", 1.0));
@@ -235,7 +307,7 @@ class StallCorrectionTest {
             builder.figures(
                     round,
                     "OpenLoopBenchmark.offered",
-                    Map.of("transport", transport, "rate", "1k"),
+                    Map.of("transport", transport, "rate", "1k", "messageBytes", "32"),
                     1_000,
                     metricsOfRound.apply(round));
         }

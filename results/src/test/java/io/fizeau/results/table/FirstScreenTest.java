@@ -37,6 +37,17 @@ class FirstScreenTest {
     }
 
     @Test
+    void shouldNotSummariseRoundTripsThatWereNotMeasured() {
+        final RunFolderBuilder run = new RunFolderBuilder(temp)
+                .transport("tcp-nio", "spinning")
+                .transport("uds", "spinning")
+                .oneWay(0, "tcp-nio", "gathered", 1e6)
+                .oneWay(0, "uds", "gathered", 2e6);
+
+        assertThat(screen(run)).contains("2.00M").doesNotContain("raw p50 of a round trip");
+    }
+
+    @Test
     void shouldPrintBatchSizesAndWarnOnlyIfTheyDiffer() {
         final RunFolderBuilder run = rounds(1);
         run.oneWay(0, "tcp-nio", "gathered", 1e6).note("clientBatchBytes", "8192");

@@ -145,7 +145,7 @@ class RunTableTest {
         assertThat(lines.get(3)).contains(",FASTER,");
         assertThat(lines.get(6))
                 .contains(",left out,x,")
-                .endsWith(",NOT_MEASURED,\"too \"\"long\"\"\",,,,,,,,,,,,,,,,");
+                .endsWith(",NOT_MEASURED,\"too \"\"long\"\"\",,,,,,,,,,,,,,,,,");
     }
 
     @Test
