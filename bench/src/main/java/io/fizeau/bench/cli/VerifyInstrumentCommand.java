@@ -24,6 +24,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Option;
         description = "Does experiments whose answer is known beforehand, and says whether they come out right here.",
         footer = {
             "",
-            "Takes about four minutes; nothing else should run meanwhile.",
+            "Takes about eight minutes; nothing else should run meanwhile.",
             "Exit status: 0 if all is OK, 1 if something is OFF, 2 for bad input, 130 if interrupted."
         },
         mixinStandardHelpOptions = true,
@@ -54,15 +55,23 @@ final class VerifyInstrumentCommand implements Callable<Integer> {
         JSON
     }
 
+    /** The values of {@code --only}, for the help text. */
+    static final class ExperimentNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Experiments.groups().iterator();
+        }
+    }
+
     private final LaunchSettings settings;
 
     @Option(
             names = "--only",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "do just these: clock, burn, stall, poisson-constant, poisson-exponential, window, unreachable,"
-                            + " slow-generator, spinners, sockperf-tcp, sockperf-udp, stall-correction")
+            completionCandidates = ExperimentNames.class,
+            description = "run only these: ${COMPLETION-CANDIDATES}. The last two are not in the default set, and"
+                    + " accept a transport, as in warm-up/http2")
     private List<String> only = new ArrayList<>();
 
     @Option(

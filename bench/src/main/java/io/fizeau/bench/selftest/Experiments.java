@@ -14,13 +14,14 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.Direction;
 import io.fizeau.transports.link.impair.Impairment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** All experiments. Stateless. */
 public final class Experiments {
-    private static final List<Experiment> ALL = Stream.concat(
+    private static final List<Experiment> DEFAULT_SET = Stream.concat(
                     Stream.of(
                             new ClockCost(),
                             new BurningLayer(),
@@ -51,25 +52,48 @@ public final class Experiments {
     }
 
     /**
-     * Some of them.
+     * Returns the selected experiments in the order in which they run.
      *
-     * @param names which ones; empty for all.
-     * @return the experiments, in the order to be done.
+     * @param names experiments such as {@code warm-up/http2}, or groups such as {@code warm-up}; empty for the default set.
      * @throws TransportException if a name is unknown; the message lists the known ones.
      */
     public static List<Experiment> named(final List<String> names) {
-        final List<String> known = ALL.stream().map(Experiment::name).toList();
+        if (names.isEmpty()) {
+            return DEFAULT_SET;
+        }
+        final List<Experiment> all = all();
         for (final String name : names) {
-            if (!known.contains(name)) {
+            if (all.stream().noneMatch(experiment -> matches(experiment, name))) {
                 throw TransportException.badRequest(
-                        "--only " + name + " is not known: the known ones are " + String.join(", ", known));
+                        "--only " + name + " is not known: the known ones are " + String.join(", ", groups()));
             }
         }
-        return names.isEmpty()
-                ? ALL
-                : ALL.stream()
-                        .filter(experiment -> names.contains(experiment.name()))
-                        .toList();
+        return all.stream()
+                .filter(experiment -> names.stream().anyMatch(name -> matches(experiment, name)))
+                .toList();
+    }
+
+    /** Returns the names of all experiments, without the transport that follows a slash. */
+    public static List<String> groups() {
+        return all().stream().map(Experiments::group).distinct().toList();
+    }
+
+    /** Adds the long experiments, which run only on request. */
+    private static List<Experiment> all() {
+        final List<Experiment> all = new ArrayList<>(DEFAULT_SET);
+        Stream.of("tcp-nio", "aeron-udp", "aeron-ipc")
+                .map(IdleStallsExperiment::new)
+                .forEach(all::add);
+        all.addAll(WarmUpExperiment.forAllTransports());
+        return all;
+    }
+
+    private static boolean matches(final Experiment experiment, final String name) {
+        return experiment.name().equals(name) || group(experiment).equals(name);
+    }
+
+    private static String group(final Experiment experiment) {
+        return experiment.name().split("/", 2)[0];
     }
 
     /** Real requests to ten servers that use no processor, against their queues with the same arrivals, choices and service times. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
@@ -161,6 +162,11 @@ public record ForkSeries(
                     return latency.distribution();
                 }
                 throw missing(label);
+            }
+
+            /** Returns the measurement iterations in order. */
+            public List<IterationResult> iterations() {
+                return List.copyOf(result.getAggregatedResult().getIterationResults());
             }
 
             /** Returns the fraction of the time in which client or server was stalled, or 0 if it was not measured. */

@@ -99,12 +99,9 @@ final class StallCorrectionExperiment extends Experiment {
                 ITERATION.toMillis() + "ms",
                 "-prof",
                 ContentionProfiler.argument(processCounts, plugin)));
-        final List<IterationResult> iterations =
-                List.copyOf(runner.run(workload.name().replace('/', '-'), List.of(row), 1, jmh)
-                        .first(row)
-                        .result()
-                        .getAggregatedResult()
-                        .getIterationResults());
+        final List<IterationResult> iterations = runner.run(workload.name().replace('/', '-'), List.of(row), 1, jmh)
+                .first(row)
+                .iterations();
         return IntStream.range(0, group.size())
                 .mapToObj(i -> CaseResult.of(group.get(i), iterations.get(0), iterations.get(i + 1)))
                 .toList();
