@@ -91,6 +91,22 @@ public record LatencyBounds(
         }
     }
 
+    /** A stall can overflow a socket buffer. Returns the losses beyond the loss rate outside the stalls. */
+    private static long lossesCausedByStalls(final MessageLog messages, final StallLog stalls) {
+        long lost = 0;
+        long outside = 0;
+        long lostOutside = 0;
+        for (int i = 0; i < messages.size(); i++) {
+            final int loss = messages.isLost(i) ? 1 : 0;
+            lost += loss;
+            if (!stalls.contains(messages.intendedNs(i))) {
+                outside++;
+                lostOutside += loss;
+            }
+        }
+        return lost - lostOutside * messages.size() / Math.max(1, outside);
+    }
+
     /** A message that queues behind its predecessor inherits that message's delay, as in Lindley's recursion. */
     private static LatencyDistribution subtractStalls(
             final MessageLog messages, final long[] rawNs, final StallLog stalls) {
@@ -98,9 +114,10 @@ public record LatencyBounds(
         final LatencyRecorder low = LatencyRecorder.ofValues();
         long previousResponseNs = messages.intendedNs(0);
         long delayNs = 0;
+        long excessLosses = lossesCausedByStalls(messages, stalls);
         for (int i = 0; i < rawNs.length; i++) {
             if (messages.isLost(i)) {
-                low.record(rawNs[i]);
+                low.record(excessLosses-- > 0 ? minNs : rawNs[i]);
                 continue;
             }
             final long intendedNs = messages.intendedNs(i);

@@ -54,6 +54,17 @@ class LatencyBoundsTest {
         assertThat(bounds.low().percentileNs(99.9)).isGreaterThanOrEqualTo(DEADLINE_NS);
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {0.05, 0.8})
+    void shouldNotCountLossThatStallsCauseInTheLowerBound(final double stalledFraction) {
+        final long[] stalls = randomStalls(stalledFraction);
+        final StallLog log = new StallLog(stalls, 0);
+
+        final LatencyBounds bounds = simulate(i -> log.contains(i * INTERVAL_NS) ? DROP : SERVICE_NS, stalls, 0);
+
+        assertThat(bounds.low().maxNs()).isLessThan(DEADLINE_NS);
+    }
+
     @Test
     void shouldKeepStallsThatBackgroundThreadsCanExplain() {
         final LatencyBounds bounds = simulate(i -> SERVICE_NS, randomStalls(0.05), DURATION_NS / 20);
