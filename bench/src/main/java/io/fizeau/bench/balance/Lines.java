@@ -67,7 +67,6 @@ final class Lines {
         return buffer.getLong(offset + TIME_OFFSET, ByteOrder.LITTLE_ENDIAN) ^ mask(buffer, offset, TIME_OFFSET);
     }
 
-
     private static long mask(final DirectBuffer buffer, final int offset, final int wordOffset) {
         return HeaderScrambler.mask(buffer.getLong(offset, ByteOrder.LITTLE_ENDIAN), wordOffset);
     }

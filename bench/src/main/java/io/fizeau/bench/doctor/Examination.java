@@ -62,8 +62,8 @@ public record Examination(Map<String, String> host, HostFiles files) {
         }
         return String.format(
                 Locale.ROOT,
-                "Machine: others take %.0f %% of the processor time that client and server need. Latencies exclude that,"
-                        + " but rates do not, and the run takes longer.",
+                "Machine: other processes take %.0f %% of the CPU time that client and server need. Raw latencies and"
+                        + " throughput include the resulting stalls.",
                 missingShare * 100);
     }
 

@@ -43,7 +43,7 @@ class ExaminationTest {
         assertThat(finding.advice().isEmpty()).isEqualTo(level == Level.OK);
     }
 
-    @CsvSource({"NaN, is not known", "0.02, idle", "0.43, others take 43 %"})
+    @CsvSource({"NaN, is not known", "0.02, idle", "0.43, other processes take 43 %"})
     @ParameterizedTest
     void shouldTellARunWhatToExpect(double missingShare, String expected) {
         assertThat(Examination.expectation(missingShare)).contains(expected).doesNotContain("\n");

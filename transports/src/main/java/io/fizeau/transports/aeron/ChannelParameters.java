@@ -39,7 +39,8 @@ final class ChannelParameters {
                 final Set<String> supported = new TreeSet<>(forwarded);
                 supported.addAll(equivalents.keySet());
                 throw TransportException.badRequest("channel parameter '" + parameter
-                        + "' is not supported: write name=value, joined by '|', with the names "
+                        + (pair.length < 2 ? "' is not name=value" : "' is not supported")
+                        + ": join parameters with '|'. These keep the transport's guarantees: "
                         + String.join(", ", supported));
             }
             if (option == null ? remaining.containsKey(pair[0]) : resolved.isGiven(option)) {
