@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.results.IterationResult;
 
 /**
- * Validates stall correction with a black-box plug-in. Each workload has one fork: the adaptive warm-up, a reference
- * iteration without busy processes, and one iteration per case.
+ * Validates stall correction with a black-box plug-in. Each workload has one fork: the adaptive warm-up, then one
+ * iteration per case, with a baseline iteration without busy processes before and after each.
  */
 final class StallCorrectionExperiment extends Experiment {
     private static final String NAME = "stall-correction";
@@ -42,7 +42,7 @@ final class StallCorrectionExperiment extends Experiment {
                 START_AND_WARM_UP
                         .plus(ITERATION)
                         .multipliedBy(byWorkload(cases).size())
-                        .plus(ITERATION.multipliedBy(cases.size())));
+                        .plus(ITERATION.multipliedBy(2L * cases.size())));
         this.cases = List.copyOf(cases);
     }
 
@@ -90,7 +90,7 @@ final class StallCorrectionExperiment extends Experiment {
                 ? ForkSeries.open(workload.openLoopParams())
                 : ForkSeries.closed(workload.transport(), 1);
         final List<Integer> processCounts = Stream.concat(
-                        Stream.of(0), group.stream().map(ValidationCase::busyProcesses))
+                        Stream.of(0), group.stream().flatMap(each -> Stream.of(each.busyProcesses(), 0)))
                 .toList();
         final JmhArguments jmh = JmhArguments.parse(List.of(
                 "-i",
@@ -102,8 +102,11 @@ final class StallCorrectionExperiment extends Experiment {
         final List<IterationResult> iterations = runner.run(workload.name().replace('/', '-'), List.of(row), 1, jmh)
                 .first(row)
                 .iterations();
+        final List<IterationResult> baselines = IntStream.rangeClosed(0, group.size())
+                .mapToObj(i -> iterations.get(2 * i))
+                .toList();
         return IntStream.range(0, group.size())
-                .mapToObj(i -> CaseResult.of(group.get(i), iterations.get(0), iterations.get(i + 1)))
+                .mapToObj(i -> CaseResult.of(group.get(i), baselines, iterations.get(2 * i + 1)))
                 .toList();
     }
 
@@ -122,7 +125,7 @@ final class StallCorrectionExperiment extends Experiment {
         }
         if (undetermined > 0) {
             outcomes.add(Outcome.skipped(NAME, Figures.counted(undetermined, "case"), "")
-                    .undetermined("host stalls may have inflated the raw reference"));
+                    .undetermined("host stalls may have inflated the raw baseline"));
         }
         if (uncorrected > 0) {
             outcomes.add(Outcome.skipped(NAME, Figures.counted(uncorrected, "case"), "no correction was offered"));

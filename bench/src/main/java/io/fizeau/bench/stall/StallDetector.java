@@ -1,5 +1,6 @@
 package io.fizeau.bench.stall;
 
+import io.fizeau.results.metric.StallMetrics;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -19,7 +20,7 @@ import org.openjdk.jmh.annotations.CompilerControl;
  */
 public final class StallDetector implements AutoCloseable {
     /** The shortest stall that is logged. */
-    public static final long THRESHOLD_NS = 50_000;
+    public static final long THRESHOLD_NS = StallMetrics.THRESHOLD_NS;
 
     /** A detector that ignores heartbeats. Thread-safe. */
     public static final StallDetector DISABLED = new StallDetector(null);

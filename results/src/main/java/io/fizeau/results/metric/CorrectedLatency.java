@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stall-corrected percentile: a point value if its two estimates agree, otherwise a range. Immutable.
+ * A stall-corrected percentile: a point value if its two bounds agree, otherwise a range. Immutable.
  *
  * @param lowNs the lower end in nanoseconds.
  * @param highNs the upper end in nanoseconds; equal to the lower end for a point value.
- * @param isUncertain whether an estimate rests on fewer than ten messages or episodes, or contains schedule lag.
+ * @param isUncertain whether a bound rests on fewer than ten messages or episodes, or contains schedule lag.
  */
 public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain) {
-    /** The largest ratio between the two estimates that still gives a point value. */
+    /** The largest ratio between the two bounds that still gives a point value. */
     public static final double MAX_POINT_RATIO = 1.25;
 
     /** Creates a value that is not uncertain. */
@@ -24,25 +24,30 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     }
 
     /**
-     * Combines the two estimates of a percentile. An upper estimate far below the lower bound has excluded the slow
-     * messages, so the raw value replaces it.
+     * Combines the two bounds of a percentile. An upper bound far below the lower bound has excluded the slow
+     * messages, so the raw value replaces it. A range extends below the lower bound by the detection threshold, because
+     * shorter preemptions and the cache misses after a stall remain in both bounds.
      *
      * @param lowNs the percentile of {@link StallMetrics#CORRECTED_LOW}.
      * @param highNs the percentile of {@link StallMetrics#CORRECTED}.
      * @param rawNs the raw percentile.
+     * @param medianNs the median of {@link StallMetrics#CORRECTED_LOW}, below which a range does not extend; NaN if unknown.
      */
-    public static CorrectedLatency of(final double lowNs, final double highNs, final double rawNs) {
+    public static CorrectedLatency of(
+            final double lowNs, final double highNs, final double rawNs, final double medianNs) {
+        final double floorNs = medianNs < lowNs ? medianNs : lowNs;
+        final double rangeStartNs = Math.max(floorNs, lowNs - StallMetrics.THRESHOLD_NS);
         if (lowNs > MAX_POINT_RATIO * highNs) {
-            return new CorrectedLatency(lowNs, rawNs);
+            return new CorrectedLatency(rangeStartNs, rawNs);
         }
         // Both are upper bounds. Exclusion can raise a percentile, because it also removes fast messages.
         final double upperNs = rawNs < highNs ? rawNs : highNs;
-        return new CorrectedLatency(upperNs > MAX_POINT_RATIO * lowNs ? lowNs : upperNs, upperNs);
+        return new CorrectedLatency(upperNs > MAX_POINT_RATIO * lowNs ? rangeStartNs : upperNs, upperNs);
     }
 
     /**
-     * Returns the value that tables show: the median of each estimate over the forks, combined by
-     * {@link #of(double, double, double)}. It is empty unless every fork that reached its rate has both estimates.
+     * Returns the value that tables show: the median of each bound over the forks, combined by
+     * {@link #of(double, double, double, double)}. It is empty unless every fork that reached its rate has both bounds.
      *
      * @param point a percentile such as {@code p99}.
      */
@@ -50,14 +55,15 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         final List<ForkResult> forks =
                 row.okForks().stream().filter(OpenLoopMetrics::isRateReached).toList();
         final Summary low = ForkMetrics.over(forks, lowerBound(point));
-        final Summary high = ForkMetrics.over(forks, upperEstimate(row, point));
+        final Summary high = ForkMetrics.over(forks, upperBound(row, point));
         if (forks.isEmpty() || low.count() < forks.size() || high.count() < forks.size()) {
             return Optional.empty();
         }
         final CorrectedLatency value = of(
                 low.median(),
                 high.median(),
-                ForkMetrics.over(forks, Percentile.of(row, point)).median());
+                ForkMetrics.over(forks, Percentile.of(row, point)).median(),
+                ForkMetrics.over(forks, lowerBound("p50")).median());
         return Optional.of(
                 new CorrectedLatency(value.lowNs, value.highNs, low.isMedianUncertain() || high.isMedianUncertain()));
     }
@@ -69,9 +75,9 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     static Optional<ForkMetric> comparable(final Row row, final String point) {
         return of(row, point)
                 .filter(value -> value.isPoint() && !value.isUncertain)
-                .filter(value -> Math.abs(meanLog(row, upperEstimate(row, point)) - meanLog(row, lowerBound(point)))
+                .filter(value -> Math.abs(meanLog(row, upperBound(row, point)) - meanLog(row, lowerBound(point)))
                         <= Math.log(MAX_POINT_RATIO))
-                .map(value -> upperEstimate(row, point));
+                .map(value -> upperBound(row, point));
     }
 
     private static double meanLog(final Row row, final ForkMetric metric) {
@@ -88,7 +94,7 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     }
 
     /** Applies the raw bound to each fork, so that tables, comparisons and exports use the same values. */
-    private static ForkMetric upperEstimate(final Row row, final String point) {
+    private static ForkMetric upperBound(final Row row, final String point) {
         final Percentile corrected = new Percentile(StallMetrics.CORRECTED, point);
         final Percentile raw = Percentile.of(row, point);
         final ForkMetric bounded = new ForkMetric() {

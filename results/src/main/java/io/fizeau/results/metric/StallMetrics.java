@@ -4,7 +4,7 @@ import io.fizeau.results.run.ForkResult;
 
 /** The secondary results that describe host stalls and the stall-corrected latencies of a fork. Stateless. */
 public final class StallMetrics {
-    /** The upper estimate: the raw latencies of the messages scheduled outside stalls and their recovery windows. */
+    /** The upper bound: the raw latencies of the messages scheduled outside stalls and their recovery windows. */
     public static final String CORRECTED = "corrected";
 
     /** The lower bound: the latencies of all messages minus the stall time that they overlap. */
@@ -30,6 +30,9 @@ public final class StallMetrics {
 
     /** 1 if the independence check failed, so that the fork excluded no messages; otherwise 0. */
     public static final String DEPENDENT = "stalls:dependent";
+
+    /** The shortest stall that is detected, in nanoseconds. */
+    public static final long THRESHOLD_NS = 50_000;
 
     private static final String LEGACY_FRACTION = "undisturbed:stalled";
     private static final String LEGACY_MAX = "undisturbed:longest";

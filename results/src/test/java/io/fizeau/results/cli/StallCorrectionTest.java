@@ -51,7 +51,13 @@ class StallCorrectionTest {
     @ParameterizedTest
     @CsvSource({"100, 125, 125 ns", "125, 100, 100 ns", "100, 126, 100 ns-126 ns", "126, 100, 126 ns-900 ns"})
     void shouldGiveAPointOnlyIfBothEstimatesAgree(final double lowNs, final double highNs, final String expected) {
-        assertThat(CorrectedLatency.of(lowNs, highNs, 900).text()).isEqualTo(expected);
+        assertThat(CorrectedLatency.of(lowNs, highNs, 900, Double.NaN).text()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2020000, 1970000", "22000, 9000"})
+    void shouldExtendARangeByTheDetectionThresholdButNotBelowTheMedian(final double lowNs, final double startNs) {
+        assertThat(CorrectedLatency.of(lowNs, 8e6, 8e6, 9_000)).isEqualTo(new CorrectedLatency(startNs, 8e6));
     }
 
     static Stream<Suite> suitesWithP99() {
@@ -68,8 +74,8 @@ class StallCorrectionTest {
         assertThat(List.of(execute("show", run), execute("show", run, "--full"), execute("show", run, "--why=udp")))
                 .allSatisfy(text -> assertThat(text)
                         .containsPattern("raw p99 +corrected p99")
-                        .containsPattern("900 ns +100 ns-300 ns"));
-        assertThat(execute("show", run, "--format=csv")).contains(",raw,100,300,");
+                        .containsPattern("900 ns +50(.0)? ns-300 ns"));
+        assertThat(execute("show", run, "--format=csv")).contains(",raw,50,300,");
     }
 
     @Test

@@ -6,30 +6,32 @@ import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.StallMetrics;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.openjdk.jmh.results.IterationResult;
 
 /**
  * The known and the measured p99 of a case. Immutable.
  *
  * @param validationCase the case.
- * @param knownNs the p99 that the workload has without host stalls.
+ * @param knownMinNs the min of the known p99 over the baseline iterations.
+ * @param knownMaxNs the max. It differs because the host's speed changes between iterations.
  * @param rawNs the raw p99.
  * @param corrected the stall-corrected p99 as tables show it; empty if the fork offered none.
  * @param scalars the iteration's secondary results by label.
  */
 public record CaseResult(
         ValidationCase validationCase,
-        double knownNs,
+        double knownMinNs,
+        double knownMaxNs,
         double rawNs,
         Optional<CorrectedLatency> corrected,
         Map<String, Double> scalars) {
     private static final double POINT_TOLERANCE = 0.25;
-
-    /** The uncertainty of a known p99, which includes a measured round trip. A lower bound can be tighter than that. */
-    private static final double KNOWN_UNCERTAINTY = 0.05;
 
     /** How the corrected p99 relates to the known one. */
     public enum Agreement {
@@ -37,9 +39,7 @@ public record CaseResult(
         POINT,
         /** A range that contains the known p99. */
         RANGE,
-        /** A range that misses the known p99 by no more than that value's own uncertainty. */
-        NEAR_RANGE,
-        /** A value below a reference that host stalls may have inflated; neither a pass nor a failure. */
+        /** A value below a baseline that host stalls may have inflated; neither a pass nor a failure. */
         UNDETERMINED,
         /** The fork offered no correction. */
         UNCORRECTED,
@@ -48,25 +48,35 @@ public record CaseResult(
     }
 
     /**
-     * Evaluates two iterations of one fork that ran with the {@link ContentionProfiler}.
+     * Evaluates iterations of one fork that ran with the {@link ContentionProfiler}.
      *
-     * @param reference an iteration without busy processes; only its raw latencies and logged pauses are used.
+     * @param baselines iterations without busy processes; only their raw latencies and logged pauses are used.
      * @param measured the iteration of the case.
      */
     public static CaseResult of(
-            final ValidationCase validationCase, final IterationResult reference, final IterationResult measured) {
+            final ValidationCase validationCase,
+            final List<IterationResult> baselines,
+            final IterationResult measured) {
         final Workload workload = validationCase.workload();
         final String rawLabel = workload.isOpenLoop() ? LatencyFigures.RESPONSE : LatencyFigures.SERVICE;
-        final double knownNs = workload.knownP99Ns(
-                latency(reference, rawLabel).orElseThrow(),
-                latency(reference, ContentionProfiler.PAUSES).orElseThrow());
+        // Without busy processes, the plug-in's own timing of this iteration's pauses is the best evidence.
+        final boolean hasOwnPauses =
+                validationCase.busyProcesses() == 0 && workload.knownFrom() == Workload.KnownFrom.PAUSES;
+        final DoubleSummaryStatistics knownNs = Stream.concat(
+                        baselines.stream(), hasOwnPauses ? Stream.of(measured) : Stream.empty())
+                .mapToDouble(iteration -> workload.knownP99Ns(
+                        latency(iteration, rawLabel).orElseThrow(),
+                        latency(iteration, ContentionProfiler.PAUSES).orElseThrow()))
+                .summaryStatistics();
         final double rawNs = p99Ns(measured, rawLabel).orElseThrow();
-        final Optional<CorrectedLatency> corrected = p99Ns(measured, StallMetrics.CORRECTED_LOW)
-                .flatMap(lowNs -> p99Ns(measured, StallMetrics.CORRECTED)
-                        .map(highNs -> CorrectedLatency.of(lowNs, highNs, rawNs)));
+        final Optional<CorrectedLatency> corrected = latency(measured, StallMetrics.CORRECTED_LOW)
+                .flatMap(low -> p99Ns(measured, StallMetrics.CORRECTED)
+                        .map(highNs -> CorrectedLatency.of(
+                                (double) low.percentileNs(99), highNs, rawNs, (double) low.percentileNs(50))));
         final Map<String, Double> scalars = new LinkedHashMap<>();
         measured.getSecondaryResults().forEach((label, result) -> scalars.put(label, result.getScore()));
-        return new CaseResult(validationCase, knownNs, rawNs, corrected, Map.copyOf(scalars));
+        return new CaseResult(
+                validationCase, knownNs.getMin(), knownNs.getMax(), rawNs, corrected, Map.copyOf(scalars));
     }
 
     /** Compares the corrected p99 with the known one. */
@@ -75,24 +85,29 @@ public record CaseResult(
             return Agreement.UNCORRECTED;
         }
         final CorrectedLatency shown = corrected.get();
-        final double error = Math.max(shown.lowNs() - knownNs, knownNs - shown.highNs()) / knownNs;
-        if (shown.isPoint() && error <= POINT_TOLERANCE) {
-            return Agreement.POINT;
+        final double tolerance = shown.isPoint() ? POINT_TOLERANCE : 0;
+        if (shown.lowNs() <= knownMaxNs * (1 + tolerance) && shown.highNs() >= knownMinNs * (1 - tolerance)) {
+            return shown.isPoint() ? Agreement.POINT : Agreement.RANGE;
         }
-        if (error <= KNOWN_UNCERTAINTY) {
-            return error <= 0 ? Agreement.RANGE : Agreement.NEAR_RANGE;
-        }
-        return validationCase.workload().isP99AtNoiseFloor() && shown.highNs() < knownNs
+        return validationCase.workload().isP99AtNoiseFloor() && shown.highNs() < knownMinNs
                 ? Agreement.UNDETERMINED
                 : Agreement.FAILED;
     }
 
+    /** Formats the known p99 with its unit. */
+    public String knownText() {
+        return text(knownMinNs, knownMaxNs);
+    }
+
     /** Formats the corrected p99 with its unit. */
     public String correctedText() {
-        return corrected
-                .map(shown -> (shown.isPoint() ? "" : Figures.duration(shown.lowNs()) + " to ")
-                        + Figures.duration(shown.highNs()))
-                .orElse(Figures.NONE);
+        return corrected.map(shown -> text(shown.lowNs(), shown.highNs())).orElse(Figures.NONE);
+    }
+
+    private static String text(final double lowNs, final double highNs) {
+        final String low = Figures.duration(lowNs);
+        final String high = Figures.duration(highNs);
+        return low.equals(high) ? high : low + " to " + high;
     }
 
     double scalar(final String label) {

@@ -51,7 +51,14 @@ public record ValidationTable(List<CaseResult> results) {
     /** Returns unrounded values, with diagnostics of the stalls and the warm-up. */
     public String csv() {
         final List<String> header = new ArrayList<>(List.of(
-                "case", "outcome", "knownFrom", "knownP99Ns", "rawP99Ns", "correctedP99LowNs", "correctedP99HighNs"));
+                "case",
+                "outcome",
+                "knownFrom",
+                "knownP99MinNs",
+                "knownP99MaxNs",
+                "rawP99Ns",
+                "correctedP99LowNs",
+                "correctedP99HighNs"));
         header.addAll(CSV_SCALARS);
         final StringBuilder csv = new StringBuilder(Csv.line(header));
         for (final CaseResult result : results) {
@@ -59,7 +66,8 @@ public record ValidationTable(List<CaseResult> results) {
                     result.validationCase().name(),
                     Workload.lowerCase(result.agreement()),
                     knownFrom(result),
-                    Csv.number(result.knownNs()),
+                    Csv.number(result.knownMinNs()),
+                    Csv.number(result.knownMaxNs()),
                     Csv.number(result.rawNs()),
                     result.corrected().map(shown -> Csv.number(shown.lowNs())).orElse(""),
                     result.corrected().map(shown -> Csv.number(shown.highNs())).orElse("")));
@@ -88,7 +96,7 @@ public record ValidationTable(List<CaseResult> results) {
         for (final CaseResult result : results) {
             grid.add(List.of(
                     result.validationCase().name(),
-                    Figures.duration(result.knownNs()),
+                    result.knownText(),
                     knownFrom(result),
                     Figures.duration(result.rawNs()),
                     result.correctedText(),

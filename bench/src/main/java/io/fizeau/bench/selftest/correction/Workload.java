@@ -35,10 +35,10 @@ public record Workload(
     enum KnownFrom {
         /** The configured pause or deadline. */
         MODEL,
-        /** The pauses that the layer timed in the reference iteration. */
+        /** The pauses that the layer timed in a baseline iteration. */
         PAUSES,
-        /** The raw p99 of the reference iteration. Host stalls in that iteration inflate it. */
-        REFERENCE
+        /** The raw p99 of a baseline iteration. Host stalls in that iteration inflate it. */
+        BASELINE
     }
 
     /** Returns a name such as {@code spin-1ms/client/open}. */
@@ -66,16 +66,16 @@ public record Workload(
         if (action == Action.SPIN || lossPercent() > 1) {
             return KnownFrom.MODEL;
         }
-        return pauseEvery > 0 ? KnownFrom.PAUSES : KnownFrom.REFERENCE;
+        return pauseEvery > 0 ? KnownFrom.PAUSES : KnownFrom.BASELINE;
     }
 
     /** Returns the known p99, given the raw latencies and the logged pauses of an iteration without busy processes. */
-    double knownP99Ns(final LatencyDistribution reference, final LatencyDistribution pauses) {
+    double knownP99Ns(final LatencyDistribution baseline, final LatencyDistribution pauses) {
         if (lossPercent() > 1) {
             return DEADLINE.toNanos();
         }
-        if (knownFrom() == KnownFrom.REFERENCE) {
-            return reference.percentileNs(99);
+        if (knownFrom() == KnownFrom.BASELINE) {
+            return baseline.percentileNs(99);
         }
         final LatencyRecorder delays = LatencyRecorder.ofValues();
         for (final HistogramIterationValue pause : pauses.histogram().recordedValues()) {
@@ -84,12 +84,12 @@ public record Workload(
             }
         }
         // Lost messages take up the top of the distribution.
-        return (double) reference.percentileNs(50) + delays.take().percentileNs(99 + lossPercent());
+        return (double) baseline.percentileNs(50) + delays.take().percentileNs(99 + lossPercent());
     }
 
-    /** Returns whether only the host determines p99, so that a reference iteration gives no more than an upper bound. */
+    /** Returns whether only the host determines p99, so that a baseline iteration gives no more than an upper bound. */
     boolean isP99AtNoiseFloor() {
-        return action == Action.NONE && knownFrom() == KnownFrom.REFERENCE;
+        return action == Action.NONE && knownFrom() == KnownFrom.BASELINE;
     }
 
     /** Records the delays up to the next pause. In an open loop, each message queues one interval less than the last. */

@@ -60,7 +60,7 @@ class ValidationCaseTest {
         "74, 74, FAILED",
         "126, 126, FAILED",
         "100, 900, RANGE",
-        "104, 900, NEAR_RANGE",
+        "101, 900, FAILED",
         "110, 900, FAILED",
         "10, 90, FAILED"
     })
@@ -71,17 +71,17 @@ class ValidationCaseTest {
 
     @ParameterizedTest
     @CsvSource({"loss-0.4/, 10, UNDETERMINED", "loss-0.4/, 900, FAILED", "loss-2/, 10, FAILED", "thread/, 10, FAILED"})
-    void shouldDoubtTheReferenceOnlyAtTheNoiseFloor(String fault, double shownNs, CaseResult.Agreement expected) {
+    void shouldDoubtTheBaselineOnlyAtTheNoiseFloor(String fault, double shownNs, CaseResult.Agreement expected) {
         Optional<CorrectedLatency> shown = Optional.of(new CorrectedLatency(shownNs, shownNs));
 
-        assertThat(new CaseResult(select(fault).get(0), 100, 100, shown, Map.of()).agreement())
+        assertThat(new CaseResult(select(fault).get(0), 100, 100, 100, shown, Map.of()).agreement())
                 .isEqualTo(expected);
     }
 
     @Test
     void shouldNotCountAMatchingRawValueAsAPass() {
         assertThat(new ValidationTable(List.of(result(Optional.empty()))).markdown())
-                .contains("1 case: 0 point, 0 range, 0 near range, 0 undetermined, 1 uncorrected, 0 failed.");
+                .contains("1 case: 0 point, 0 range, 0 undetermined, 1 uncorrected, 0 failed.");
     }
 
     @Test
@@ -100,7 +100,7 @@ class ValidationCaseTest {
     }
 
     private static CaseResult result(Optional<CorrectedLatency> corrected) {
-        return new CaseResult(select(".").get(0), 100, 100, corrected, Map.of());
+        return new CaseResult(select(".").get(0), 100, 100, 100, corrected, Map.of());
     }
 
     private static List<ValidationCase> select(String regex) {
