@@ -25,8 +25,8 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
 
     /**
      * Combines the two bounds of a percentile. An upper bound far below the lower bound has excluded the slow
-     * messages, so the raw value replaces it. A range extends below the lower bound by the detection threshold, because
-     * shorter preemptions and the cache misses after a stall remain in both bounds.
+     * messages, so the raw value replaces it. A range extends below the lower bound by the tolerance of a point value
+     * and the detection threshold, because undetected stalls and the cache misses after a stall remain in both bounds.
      *
      * @param lowNs the percentile of {@link StallMetrics#CORRECTED_LOW}.
      * @param highNs the percentile of {@link StallMetrics#CORRECTED}.
@@ -36,7 +36,7 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     public static CorrectedLatency of(
             final double lowNs, final double highNs, final double rawNs, final double medianNs) {
         final double floorNs = medianNs < lowNs ? medianNs : lowNs;
-        final double rangeStartNs = Math.max(floorNs, lowNs - StallMetrics.THRESHOLD_NS);
+        final double rangeStartNs = Math.max(floorNs, lowNs / MAX_POINT_RATIO - StallMetrics.THRESHOLD_NS);
         if (lowNs > MAX_POINT_RATIO * highNs) {
             return new CorrectedLatency(rangeStartNs, rawNs);
         }

@@ -55,8 +55,8 @@ class StallCorrectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2020000, 1970000", "22000, 9000"})
-    void shouldExtendARangeByTheDetectionThresholdButNotBelowTheMedian(final double lowNs, final double startNs) {
+    @CsvSource({"2500000, 1950000", "22000, 9000"})
+    void shouldExtendARangeBelowTheLowerBoundButNotBelowItsMedian(final double lowNs, final double startNs) {
         assertThat(CorrectedLatency.of(lowNs, 8e6, 8e6, 9_000)).isEqualTo(new CorrectedLatency(startNs, 8e6));
     }
 

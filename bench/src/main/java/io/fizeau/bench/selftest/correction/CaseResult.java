@@ -59,11 +59,10 @@ public record CaseResult(
             final IterationResult measured) {
         final Workload workload = validationCase.workload();
         final String rawLabel = workload.isOpenLoop() ? LatencyFigures.RESPONSE : LatencyFigures.SERVICE;
-        // Without busy processes, the plug-in's own timing of this iteration's pauses is the best evidence.
-        final boolean hasOwnPauses =
-                validationCase.busyProcesses() == 0 && workload.knownFrom() == Workload.KnownFrom.PAUSES;
+        // A case without busy processes is itself a baseline, and the only one with the same host speed.
+        final boolean isBaseline = validationCase.busyProcesses() == 0;
         final DoubleSummaryStatistics knownNs = Stream.concat(
-                        baselines.stream(), hasOwnPauses ? Stream.of(measured) : Stream.empty())
+                        baselines.stream(), isBaseline ? Stream.of(measured) : Stream.empty())
                 .mapToDouble(iteration -> workload.knownP99Ns(
                         latency(iteration, rawLabel).orElseThrow(),
                         latency(iteration, ContentionProfiler.PAUSES).orElseThrow()))
