@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -142,20 +144,27 @@ public final class RunParts {
     JsonNode noise() {
         final ObjectNode noise = JSON.createObjectNode();
         final ArrayNode forks = noise.putArray(FORKS);
-        int firstIndex = 0;
+        int nextIndex = 0;
         for (final Part part : begun) {
+            // The indexes of a part can have gaps.
+            final Map<Integer, Integer> mergedIndexes = new HashMap<>();
+            for (final JsonNode fork : part.manifest().path(FORKS)) {
+                mergedIndexes.put(fork.path(INDEX).asInt(), nextIndex++);
+            }
             if (files.contains(part.folder() + NOISE)) {
                 try {
                     for (final JsonNode fork :
                             JsonFile.read(files.file(part.folder() + NOISE)).path(FORKS)) {
                         forks.add(shallowCopy(fork)
-                                .put(INDEX, firstIndex + fork.path(INDEX).asInt()));
+                                .put(
+                                        INDEX,
+                                        mergedIndexes.getOrDefault(
+                                                fork.path(INDEX).asInt(), -1)));
                     }
                 } catch (final ResultsException e) {
                     problems.add(e.within(files.location()));
                 }
             }
-            firstIndex += part.manifest().path(FORKS).size();
         }
         return noise;
     }
