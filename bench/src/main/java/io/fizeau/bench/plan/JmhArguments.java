@@ -112,7 +112,11 @@ public record JmhArguments(Options options, List<String> paramNames) {
     public Duration forkTime(final Profile profile, final Suite suite) {
         return time(warmupTime(profile, suite))
                 .multipliedBy(warmupIterations(suite))
-                .plus(warmupIterations(suite) > 1 ? COMPILING : Duration.ZERO)
+                .plus(
+                        warmupIterations(suite) > 1
+                                        || !warmUpLimit(profile, suite).isZero()
+                                ? COMPILING
+                                : Duration.ZERO)
                 .plus(time(measuredTime(profile, suite)).multipliedBy(measuredIterations()));
     }
 
@@ -149,9 +153,10 @@ public record JmhArguments(Options options, List<String> paramNames) {
         return warmupIterations(suite) + measuredIterations();
     }
 
-    /** Returns the time limit of the adaptive warm-up; zero if {@code -wi}, {@code -w} or the suite fixes the warm-up. */
+    /** Returns the time limit of the adaptive warm-up; zero if {@code -wi} or {@code -w} fixes the warm-up. */
     public Duration warmUpLimit(final Profile profile, final Suite suite) {
-        return options.getWarmupIterations().hasValue() || warmupIterations(suite) == 1
+        return options.getWarmupIterations().hasValue()
+                        || options.getWarmupTime().hasValue()
                 ? Duration.ZERO
                 : Duration.ofSeconds(WARM_UP_LIMIT_FACTOR * profile.warmupSeconds(suite));
     }

@@ -74,7 +74,7 @@ public class BalancingBenchmark extends SimulatedServersParams {
      */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
-        loop.begin();
+        begin();
         diesNs = fault.equals("dies")
                 ? System.nanoTime() + params.getTime().convertTo(TimeUnit.NANOSECONDS) / DIES_AFTER
                 : Long.MAX_VALUE;

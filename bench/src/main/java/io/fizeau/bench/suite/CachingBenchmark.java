@@ -78,7 +78,7 @@ public class CachingBenchmark extends SimulatedServersParams {
     /** Starts the schedule anew. The cache stays as it is. */
     @Setup(Level.Iteration)
     public void beginIteration() {
-        loop.begin();
+        begin();
         entries.take();
     }
 

@@ -134,6 +134,7 @@ public class CompressionBenchmark extends BaseBenchmark.Ends {
     /** Starts to count anew. */
     @Setup(Level.Iteration)
     public void beginIteration() {
+        ends.warmUpInOnePhase(() -> compressed.begin(Check.SEQUENCE), this::oneWay, compressed::end);
         compressed.begin(Check.SEQUENCE);
         ends.protocol().begin();
         ends.beginIteration();

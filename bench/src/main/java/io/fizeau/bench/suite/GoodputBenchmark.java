@@ -77,6 +77,13 @@ public class GoodputBenchmark extends ImpairedParams.LoopOverLink {
     /** Starts to count anew. */
     @Setup(Level.Iteration)
     public void beginIteration() {
+        ends.warmUpInOnePhase(
+                () -> {
+                    stream.begin(Check.SEQUENCE);
+                    window.begin(System.nanoTime());
+                },
+                this::oneWay,
+                stream::end);
         stream.begin(Check.SEQUENCE);
         ends.protocol().begin();
         ends.beginIteration();

@@ -115,6 +115,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         /** Starts the schedule anew. */
         @Setup(Level.Iteration)
         public void beginIteration() {
+            ends.warmUpInOnePhase(() -> loop.begin(Check.SEQUENCE), loop::sendNext, loop::finish);
             loop.begin(Check.SEQUENCE);
             begin(ends);
         }
@@ -161,6 +162,7 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
         /** Starts to count anew. */
         @Setup(Level.Iteration)
         public void beginIteration() {
+            ends.warmUpInOnePhase(() -> loop.begin(Check.SEQUENCE), loop::recordedRoundTrip, loop::end);
             loop.begin(Check.SEQUENCE);
             begin(ends);
         }

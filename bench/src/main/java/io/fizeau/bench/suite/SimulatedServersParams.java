@@ -2,6 +2,7 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.balance.BalancedLoop;
 import io.fizeau.bench.balance.Outcome;
+import io.fizeau.bench.fixture.WarmUp;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.bench.jmh.LatencyFigures;
 import io.fizeau.bench.load.ServiceTime;
@@ -49,6 +50,8 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
 
     BalancedLoop loop;
     private CpuSet allowed;
+    private int iterations;
+    private List<Figure> warmUpMetrics = List.of();
 
     /**
      * Checks what a row says of simulated servers, before anything is measured.
@@ -108,6 +111,14 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }
 
+    /** Starts an iteration's phase. The adaptive warm-up precedes the second one. */
+    final void begin() {
+        if (iterations++ == 1) {
+            warmUpMetrics = WarmUp.runInProcess(loop::begin, loop::next, loop::finish);
+        }
+        loop.begin();
+    }
+
     /** Leaves what became of the requests, and more. */
     final void leave(final Outcome outcome, final List<Figure> more) {
         final List<Figure> figures = new ArrayList<>(List.of(
@@ -116,6 +127,7 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
                 Figure.mean("balancing:load", loop.load(), "share"),
                 Figure.mean("balancing:late", loop.latenessNs(), "ns")));
         figures.addAll(more);
+        figures.addAll(warmUpMetrics);
         LatencyFigures.ofClosed(outcome.latencies(), figures).leave();
     }
 

@@ -13,6 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JmhArgumentsTest {
     @Test
+    void shouldAllowAnAdaptiveWarmUpInEverySuite() {
+        assertThat(Suites.builtIn())
+                .allSatisfy(suite -> assertThat(JmhArguments.parse(List.of()).warmUpLimit(Profile.QUICK, suite))
+                        .isPositive());
+    }
+
+    @Test
     void shouldAdaptTheWarmUpUnlessTheUserFixesIt() {
         assertThat(JmhArguments.parse(List.of("-r", "2s")).warmUpLimit(Profile.QUICK, Suites.ROUND_TRIP))
                 .hasSeconds(10);

@@ -105,13 +105,13 @@ public record Suite(
         public static final Plan STANDARD = new Plan(0, 0, 0, false, false);
 
         /** A bad link loses next to nothing within a second. */
-        static final Plan OVER_LINK = new Plan(0, 5, 17, true, true);
+        static final Plan OVER_LINK = new Plan(0, 5, 22, true, true);
 
         static final Plan CONNECTIONS = new Plan(0, 0, 15, true, false);
 
         static final Plan CONSENSUS = new Plan(0, 0, 5, true, false);
 
-        static final Plan COMPRESSION = new Plan(0, 0, 6, true, true);
+        static final Plan COMPRESSION = new Plan(0, 0, 8, true, true);
 
         static final Plan BALANCING = new Plan(0, 5, 6, true, false);
 
