@@ -13,7 +13,7 @@ public enum Profile {
     /** A few minutes; the number of transports gives way to the time. */
     QUICK(6, 1, 1, List.of(32), List.of("gathered"), Duration.ofSeconds(450)),
     /** Under an hour for the default set. */
-    STANDARD(10, 3, 5, List.of(32), List.of("each", "gathered"), Duration.ofHours(2)),
+    STANDARD(10, 3, 5, List.of(32), List.of("each", "gathered"), Duration.ofHours(3)),
     /** Hours. */
     THOROUGH(20, 5, 10, List.of(32, 256, 1024), List.of("each", "gathered"), Duration.ofDays(1));
 

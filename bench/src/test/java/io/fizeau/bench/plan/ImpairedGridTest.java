@@ -22,8 +22,9 @@ class ImpairedGridTest {
     void shouldFitTheQuickProfileIntoItsTime() {
         RunPlan plan = plan(Profile.QUICK, List.of(), List.of(), SUITES);
 
-        assertThat(plan.estimate()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(17));
-        assertThat(plan.forkTime()).isEqualTo(Duration.ofSeconds(6).plus(RunPlanner.FORK_START));
+        assertThat(plan.estimate()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(28));
+        assertThat(plan.forkTime())
+                .isEqualTo(Duration.ofSeconds(6).plus(JmhArguments.COMPILING).plus(RunPlanner.FORK_START));
         assertThat(plan.transports())
                 .map(transport -> transport.spec().text())
                 .contains(

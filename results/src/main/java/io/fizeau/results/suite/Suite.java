@@ -105,7 +105,7 @@ public record Suite(
         public static final Plan STANDARD = new Plan(0, 0, 0, false, false);
 
         /** A bad link loses next to nothing within a second. */
-        static final Plan OVER_LINK = new Plan(0, 5, 22, true, true);
+        static final Plan OVER_LINK = new Plan(0, 5, 28, true, true);
 
         static final Plan CONNECTIONS = new Plan(0, 0, 15, true, false);
 
