@@ -228,6 +228,11 @@
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.5</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-statistics-inference</artifactId>
         <version>1.2</version>
@@ -339,6 +344,7 @@
             <argLine>${test.jvm.args}</argLine>
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${test.jit}</JAVA_TOOL_OPTIONS>
+              <FIZEAU_KEYS>${project.build.directory}/test-keys</FIZEAU_KEYS>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
@@ -352,6 +358,7 @@
             <argLine>${test.jvm.args}</argLine>
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${test.jit}</JAVA_TOOL_OPTIONS>
+              <FIZEAU_KEYS>${project.build.directory}/test-keys</FIZEAU_KEYS>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
             <!-- So the longest classes of bench, its suites, do not start last. -->

@@ -15,7 +15,8 @@
   <description>JMH suites, the echo server process, the command line that runs them.</description>
 
   <properties>
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
+    <!-- No collector: forks inherit these options, and variants select their own. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- More than elsewhere: tests with several hosts wait for most of their time. -->
     <test.forks>3</test.forks>
   </properties>
@@ -62,6 +63,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -137,13 +142,13 @@
         </includes>
         <targetPath>io/fizeau/bench/project/common</targetPath>
       </resource>
-      <!-- Compiled by fizeau verify-instrument where it runs, if there is a compiler. -->
+      <!-- Compiled by the self-test where it runs, if there is a compiler. -->
       <resource>
         <directory>src/main/c</directory>
         <includes>
           <include>clock_cost.c</include>
         </includes>
-        <targetPath>io/fizeau/bench/selftest</targetPath>
+        <targetPath>io/fizeau/bench/coordinator/selftest</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -200,7 +205,7 @@
               <else>false</else>
               <fileSet>
                 <directory>${basedir}/src/main/sbe</directory>
-                <outputDirectory>${project.build.directory}/generated-sources/sbe/io/fizeau/bench/codec/sbe</outputDirectory>
+                <outputDirectory>${project.build.directory}/generated-sources/sbe/io/fizeau/bench/suite/codec/sbe</outputDirectory>
                 <includes>
                   <include>order.xml</include>
                 </includes>

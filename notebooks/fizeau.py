@@ -99,10 +99,10 @@ class Data:
             out = out.merge(spread, on=["run", "row"], how="left")
         return out
 
-    def same_row(self, run, line):
-        """The rows of a run that a line of ``compare`` is about."""
-        rows = self.rows[(self.rows.run == run) & (self.rows.benchmark == line.benchmark)]
-        params = json.loads(line.params)
+    def same_row(self, run, benchmark, params):
+        """Returns the rows of a run with this benchmark and these parameters, given as JSON."""
+        rows = self.rows[(self.rows.run == run) & (self.rows.benchmark == benchmark)]
+        params = json.loads(params)
         return rows[rows.params.map(lambda p: p == params)]
 
     def invalid(self, rows):
@@ -198,10 +198,14 @@ def read(directory, paths=None):
         _COLOURS.update(json.loads(own.read_text()))
 
     def table(name, **kinds):
-        return pd.read_csv(directory / f"{name}.csv", dtype=kinds, keep_default_na=False, na_values=[""])
+        frame = pd.read_csv(directory / f"{name}.csv", dtype=kinds, keep_default_na=False, na_values=[""])
+        if {"transport", "variant"} <= set(frame.columns):
+            # Figures group by transport, and must not merge the variants of one.
+            frame["transport"] = frame.transport + (" [" + frame.variant + "]").fillna("")
+        return frame
 
-    text = {c: "string" for c in ("benchmark", "transport", "impair", "run")}
-    rows = table("rows", params="string", reasons="string", remarks="string", regime="string", **text)
+    text = {c: "string" for c in ("benchmark", "variant", "transport", "impair", "run")}
+    rows = table("rows", params="string", reasons="string", warnings="string", wait_strategy="string", **text)
     rows = rows.rename(columns={"rate": "offered"})
     rows["params"] = rows.params.map(json.loads)
     rows["impair"] = rows.impair.fillna("")
@@ -223,9 +227,9 @@ def compare(base, candidate, *options):
     return pd.read_csv(io.StringIO(out), keep_default_na=False, na_values=[""])
 
 
-def shown(run):
-    """The table of ``./fizeau show`` for a run: ratios to the reference of each group, and verdicts."""
-    out = fizeau("show", folders(run)[0], "--format", "csv")
+def shown(run, *options):
+    """Returns the records of ``./fizeau show``: one per row and metric, with its baseline, ratio and verdict."""
+    out = fizeau("show", folders(run)[0], "--format", "csv", *options)
     return pd.read_csv(io.StringIO(out), keep_default_na=False, na_values=[""])
 
 
@@ -238,7 +242,7 @@ if _own_colours.exists():
 
 
 def _family(transport):
-    return str(transport).split("?")[0].split("+")[0]
+    return str(transport).split(" [")[0].split("?")[0].split("+")[0]
 
 
 def colour(transport):

@@ -16,7 +16,7 @@ CELL_SECONDS = 120
 
 def arguments():
     parser = argparse.ArgumentParser(
-        prog="fizeau notebooks",
+        prog="notebooks/run.sh",
         description="Executes the notebooks on run folders: the committed reference runs, or yours.",
         epilog="Exit status: 0; 1 if a notebook failed; 2 for bad input.",
     )
@@ -34,7 +34,7 @@ def arguments():
 
 
 def fail(message):
-    print(f"fizeau notebooks: {message}", file=sys.stderr)
+    print(f"notebooks: {message}", file=sys.stderr)
     sys.exit(2)
 
 
@@ -120,7 +120,7 @@ def open_copies(notebooks):
     module = "jupyterlab" if _has("jupyterlab") else "notebook"
     if not _has(module):
         fail("Jupyter's own pages are missing: apt install jupyter-notebook (or pip install notebook)")
-    print(f"fizeau notebooks: copies in {copies}; Ctrl-C ends Jupyter", file=sys.stderr)
+    print(f"notebooks: copies in {copies}; Ctrl-C ends Jupyter", file=sys.stderr)
     root = ["--allow-root"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
     os.execv(sys.executable, [sys.executable, "-m", module, f"--notebook-dir={copies}", *root])
 
@@ -166,7 +166,7 @@ def main():
                 failed += 1
                 print(f"FAILED: {problem[1]}", flush=True)
     if failed:
-        print(f"fizeau notebooks: {failed} of {len(notebooks)} failed", file=sys.stderr)
+        print(f"notebooks: {failed} of {len(notebooks)} failed", file=sys.stderr)
     return 1 if failed else 0
 
 
@@ -174,5 +174,5 @@ if __name__ == "__main__":
     try:
         sys.exit(main())
     except KeyboardInterrupt:
-        print("\nfizeau notebooks: interrupted", file=sys.stderr)
+        print("\nnotebooks: interrupted", file=sys.stderr)
         sys.exit(130)

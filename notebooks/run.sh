@@ -1,5 +1,5 @@
 #!/bin/sh
-# Executes the notebooks into pages, or opens them: what ./fizeau notebooks calls. See run.sh --help.
+# Executes the notebooks into pages, or opens them. See run.sh --help.
 set -u
 
 # The tree, also when called through a link.
@@ -7,7 +7,7 @@ HERE=$(CDPATH='' cd -- "$(dirname -- "$(readlink -f -- "$0" 2>/dev/null || print
 NEEDS='ipykernel, matplotlib, nbclient, nbconvert, nbformat, pandas'
 DEBIAN='apt install jupyter-notebook jupyter-nbconvert python3-nbconvert python3-nbclient python3-ipykernel python3-pandas python3-matplotlib'
 
-say() { printf '%s\n' "fizeau notebooks: $*" >&2; }
+say() { printf '%s\n' "notebooks: $*" >&2; }
 
 # The first Python that has all of it; on Debian that is the system's own, which need not be the first on the path.
 python=''

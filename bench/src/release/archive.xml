@@ -29,6 +29,7 @@
       <includes>
         <include>LICENSE</include>
         <include>*.md</include>
+        <include>config/jvm-options</include>
         <include>docs/**</include>
       </includes>
     </fileSet>

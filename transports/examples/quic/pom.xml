@@ -14,7 +14,7 @@
   <name>Fizeau example quic</name>
 
   <dependencies>
-    <!-- For the keys that `fizeau keys` makes. -->
+    <!-- For the key directory. -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-transports</artifactId>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.fizeau.bench.codec.sbe" id="1" version="0" semanticVersion="1.0" byteOrder="littleEndian">
+                   package="io.fizeau.bench.suite.codec.sbe" id="1" version="0" semanticVersion="1.0" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">
       <type name="blockLength" primitiveType="uint16"/>

@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.link.Lifeline;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -148,7 +149,35 @@ class ArchitectureTest {
 
     @Test
     void shouldHaveNoPackageCycles() {
-        slices().matching("io.fizeau.(*).(*)..").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.fizeau.core.(*)..").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.fizeau.transports.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES);
+        slices().matching("io.fizeau.bench.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** The packages of each process use only those of the processes that it starts. */
+    @Test
+    void shouldPointFromTheCoordinatorOverTheForkToTheServer() {
+        List<String> layers = List.of("coordinator", "suite", "fork|jmh", "server", "protocol", "common");
+        assertThat(CLASSES.stream().map(JavaClass::getPackageName).filter(name -> name.startsWith("io.fizeau.bench.")))
+                .allMatch(name -> name.split("[.]", -1)[3].matches(String.join("|", layers)));
+        for (int i = 1; i < layers.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(benchPackages(layers.get(i)))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(benchPackages(String.join("|", layers.subList(0, i))))
+                    .check(CLASSES);
+        }
+    }
+
+    private static String[] benchPackages(String names) {
+        return Stream.of(names.split("[|]", -1))
+                .map(name -> "io.fizeau.bench." + name + "..")
+                .toArray(String[]::new);
     }
 
     @Test
@@ -182,7 +211,7 @@ class ArchitectureTest {
     /** A fault that cooperates with the stall recorder, directly or through {@code Idle}, validates nothing. */
     @Test
     void shouldInjectFaultsThroughTheTransportSpiOnly() {
-        String faults = "io.fizeau.bench.selftest.fault";
+        String faults = "io.fizeau.bench.coordinator.selftest.fault";
         shouldUseOfOursOnly(faults, CORE + "transport", CORE + "layer", CORE + "settings");
         noClasses()
                 .that()
@@ -196,7 +225,7 @@ class ArchitectureTest {
     @Test
     void shouldEndTheProcessOnlyInAMain() {
         noClasses()
-                .that(not(resideInAPackage("io.fizeau.bench.cli..")
+                .that(not(resideInAPackage("io.fizeau.bench.coordinator.cli..")
                         .or(describe("have a main", ArchitectureTest::isMain))
                         .or(type(Lifeline.class))))
                 .should()

@@ -31,6 +31,7 @@ public final class RunFolderBuilder {
     private int planned;
     private int finished;
     private int index;
+    private String currentVariant = "";
 
     public RunFolderBuilder(final Path folder) {
         this.folder = folder;
@@ -87,6 +88,30 @@ public final class RunFolderBuilder {
         node.put("regime", regime).put("competes", !spec.equals("inproc"));
         node.put("available", true).put("reason", "");
         node.putObject("kit").put("verdict", "PASSED").put("detail", "");
+        return this;
+    }
+
+    /** Declares a variant with the transports that were added so far. The following forks belong to it. */
+    public RunFolderBuilder useVariant(final String name, final String... jvmArgs) {
+        currentVariant = name;
+        if (manifest.path("variants")
+                .valueStream()
+                .noneMatch(node -> node.path("name").asText().equals(name))) {
+            final ObjectNode node = manifest.withArray("variants").addObject().put("name", name);
+            node.set("jvmArgs", JSON.valueToTree(jvmArgs));
+            for (final String field : new String[] {"build", "jvm", "transports"}) {
+                node.set(field, manifest.get(field).deepCopy());
+            }
+        }
+        return this;
+    }
+
+    /** Marks the run as measured between two hosts. */
+    public RunFolderBuilder hosts(final String client, final String server) {
+        manifest.put("topology", "NETWORK")
+                .putObject("probeNotes")
+                .put("network.client", client + " 192.0.2.1, eth0, A Processor, JDK 17")
+                .put("network.server", server + " 192.0.2.2, eth0, A Processor, JDK 17");
         return this;
     }
 
@@ -309,6 +334,9 @@ public final class RunFolderBuilder {
         final ObjectNode node = ((ArrayNode) manifest.get("forks")).addObject();
         node.put("index", index++).put("round", round).put("file", file).put("benchmark", benchmark);
         node.set("params", JSON.valueToTree(params));
+        if (!currentVariant.isEmpty()) {
+            node.withObject("/params").put("variant", currentVariant);
+        }
         node.put("status", status).put("reason", reason);
         planned = Math.max(planned, round + 1);
         finished = Math.max(finished, manifest.get("complete").asBoolean() ? round + 1 : 0);

@@ -2,6 +2,7 @@ package io.fizeau.bench.jmh;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -10,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.SampleTimeResult;
-import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.util.SampleBuffer;
 
 /**
@@ -43,13 +43,22 @@ public record Allocation(long bytes, long messages) {
      * Returns bytes per message. A total within the detection limit gives 0. It gives no result if there were so few messages that
      * each could have allocated an object.
      */
-    Optional<ScalarResult> perMessage(final String label) {
+    Optional<IntervalResult> perMessage(final String label) {
         final boolean isDetected = bytes > DETECTION_LIMIT_BYTES;
         if (messages == 0 || (!isDetected && bytes >= MIN_OBJECT_BYTES * messages)) {
             return Optional.empty();
         }
         return Optional.of(
-                new ScalarResult(label, isDetected ? (double) bytes / messages : 0, "B/op", AggregationPolicy.AVG));
+                new IntervalResult(label, isDetected ? (double) bytes / messages : 0, "B/op", AggregationPolicy.AVG));
+    }
+
+    /** Subtracts JMH's histogram of each iteration of an interval. */
+    Allocation withoutSampleBuffers(final List<Result<?>> primaries, final TimeUnit unit) {
+        Allocation rest = this;
+        for (final Result<?> primary : primaries) {
+            rest = rest.withoutSampleBuffer(primary, unit);
+        }
+        return rest;
     }
 
     /**

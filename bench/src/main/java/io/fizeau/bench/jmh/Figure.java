@@ -1,6 +1,7 @@
 package io.fizeau.bench.jmh;
 
 import io.fizeau.bench.server.ServerStatistics;
+import io.fizeau.results.suite.Metric;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.AggregationPolicy;
@@ -33,6 +34,11 @@ public record Figure(String label, double value, String unit, AggregationPolicy 
      */
     public static Figure mean(final String label, final double value, final String unit) {
         return new Figure(label, value, unit, AggregationPolicy.AVG);
+    }
+
+    /** Returns a value of a declared metric, in its unit. JMH averages it over the iterations. */
+    public static Figure mean(final Metric metric, final double value) {
+        return mean(metric.id(), value, metric.unit());
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.runfolder.ForkFiles.AtomicFile;
+import io.fizeau.bench.protocol.ForkFiles.AtomicFile;
 import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.latency.SlowestMessages;
 import java.io.ByteArrayOutputStream;

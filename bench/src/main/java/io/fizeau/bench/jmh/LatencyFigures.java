@@ -1,7 +1,7 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.load.PhaseReport;
-import io.fizeau.bench.load.PhaseReport.LedgerCounts;
+import io.fizeau.bench.fork.load.PhaseReport;
+import io.fizeau.bench.fork.load.PhaseReport.LedgerCounts;
 import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.latency.SlowestMessages;
 import java.util.ArrayList;

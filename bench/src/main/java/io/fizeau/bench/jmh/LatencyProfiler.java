@@ -1,6 +1,7 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.load.PhaseReport.LedgerCounts;
+import io.fizeau.bench.common.settings.SliceSettings;
+import io.fizeau.bench.fork.load.PhaseReport.LedgerCounts;
 import io.fizeau.results.metric.WarmUpMetrics;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
@@ -17,7 +18,6 @@ import org.openjdk.jmh.profile.ProfilerException;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
@@ -35,6 +35,8 @@ public final class LatencyProfiler implements InternalProfiler {
     private final @Nullable Path directory;
     private final String prefix;
     private @Nullable HistogramLogs logs; // by JMH's thread
+    private final List<Result<?>> primaries = new ArrayList<>(); // of the current interval
+    private int iteration; // by JMH's thread
     private long jitAtStartMs; // by JMH's thread
     private long startEpochMs; // by JMH's thread
 
@@ -76,6 +78,13 @@ public final class LatencyProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
+        final int index = iteration++;
+        if (SliceSettings.ofThisProcess()
+                .filter(slices -> !slices.startsInterval(index))
+                .isPresent()) {
+            return;
+        }
+        primaries.clear();
         LatencyFigures.take();
         Allocation.takeForClient();
         jitAtStartMs = jitMs();
@@ -87,6 +96,9 @@ public final class LatencyProfiler implements InternalProfiler {
             final BenchmarkParams benchmarkParams,
             final IterationParams iterationParams,
             final IterationResult result) {
+        for (final Result<?> primary : result.getRawPrimaryResults()) {
+            primaries.add(primary);
+        }
         final LatencyFigures figures = LatencyFigures.take();
         if (figures == null || iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
@@ -101,18 +113,17 @@ public final class LatencyProfiler implements InternalProfiler {
         addLedger(rows, figures.counts());
         if (figures.figures().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
             // Suites without a fixture must also be marked if they have not settled.
-            rows.add(new ScalarResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
+            rows.add(new IntervalResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
         }
         for (final Figure figure : figures.figures()) {
             if (!Double.isNaN(figure.value())) {
-                rows.add(new ScalarResult(figure.label(), figure.value(), figure.unit(), figure.over()));
+                rows.add(new IntervalResult(figure.label(), figure.value(), figure.unit(), figure.over()));
             }
         }
         // JMH also calls profilers after a failed iteration, which has no primary result.
         Allocation.takeForClient()
                 .filter(allocation -> !result.getRawPrimaryResults().isEmpty())
-                .map(allocation ->
-                        allocation.withoutSampleBuffer(result.getPrimaryResult(), benchmarkParams.getTimeUnit()))
+                .map(allocation -> allocation.withoutSampleBuffers(primaries, benchmarkParams.getTimeUnit()))
                 .flatMap(allocation -> allocation.perMessage(LatencyFigures.CLIENT_ALLOCATION))
                 .ifPresent(rows::add);
         return rows;
@@ -142,7 +153,7 @@ public final class LatencyProfiler implements InternalProfiler {
     }
 
     private static void add(final List<Result<?>> rows, final String name, final long count) {
-        rows.add(new ScalarResult("ledger:" + name, count, "#", AggregationPolicy.SUM));
+        rows.add(new IntervalResult("ledger:" + name, count, "#", AggregationPolicy.SUM));
     }
 
     private HistogramLogs logs(final BenchmarkParams params, final Path where) {

@@ -1,12 +1,13 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.noise.NoiseFigure;
-import io.fizeau.bench.noise.NoiseFigure.NoiseValue;
-import io.fizeau.bench.noise.NoiseFigure.Scope;
-import io.fizeau.bench.noise.NoiseMeter.NoiseReport;
-import io.fizeau.bench.runfolder.ForkFiles;
+import io.fizeau.bench.common.noise.NoiseFigure;
+import io.fizeau.bench.common.noise.NoiseFigure.NoiseValue;
+import io.fizeau.bench.common.noise.NoiseFigure.Scope;
+import io.fizeau.bench.common.noise.NoiseMeter.NoiseReport;
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.SliceSettings;
+import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.server.ServerStatistics.ServerNoise;
-import io.fizeau.bench.settings.BenchProperties;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,7 +20,6 @@ import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
@@ -34,6 +34,7 @@ public final class NoiseProfiler implements InternalProfiler {
     private static final double NS_PER_MS = 1e6;
 
     private final List<Map<String, Object>> iterations = new ArrayList<>();
+    private int iteration; // by JMH's thread
 
     @Override
     public String getDescription() {
@@ -42,7 +43,9 @@ public final class NoiseProfiler implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
-        NoiseWatch.begin();
+        if (startsInterval()) {
+            NoiseWatch.begin();
+        }
     }
 
     @Override
@@ -50,6 +53,10 @@ public final class NoiseProfiler implements InternalProfiler {
             final BenchmarkParams benchmarkParams,
             final IterationParams iterationParams,
             final IterationResult result) {
+        iteration++;
+        if (!startsInterval()) {
+            return List.of();
+        }
         final NoiseWatch.Noise noise = NoiseWatch.end();
         if (iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
@@ -72,6 +79,12 @@ public final class NoiseProfiler implements InternalProfiler {
         return rows;
     }
 
+    private boolean startsInterval() {
+        return SliceSettings.ofThisProcess()
+                .map(slices -> slices.startsInterval(iteration))
+                .orElse(true);
+    }
+
     /** A number where there is one, else the text that says why not. */
     private static Map<String, Object> json(final NoiseReport report, final Scope scope) {
         final Map<String, Object> figures = new LinkedHashMap<>();
@@ -89,7 +102,7 @@ public final class NoiseProfiler implements InternalProfiler {
                 case LOAD -> AggregationPolicy.AVG;
                 default -> AggregationPolicy.SUM;
             };
-            rows.add(new ScalarResult(prefix + figure.label(), value.value(), figure.unit(), policy));
+            rows.add(new IntervalResult(prefix + figure.label(), value.value(), figure.unit(), policy));
         }
     }
 }

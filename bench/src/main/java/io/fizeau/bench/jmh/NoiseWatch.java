@@ -1,7 +1,8 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.noise.NoiseMeter;
-import io.fizeau.bench.noise.NoiseMeter.NoiseReport;
+import io.fizeau.bench.common.noise.NoiseMeter;
+import io.fizeau.bench.common.noise.NoiseMeter.NoiseReport;
+import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.server.Server;
 import io.fizeau.core.host.HostFiles;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,10 @@ public final class NoiseWatch {
     public static synchronized void startTiming(final Server peer) {
         if (isOn && meter != null) {
             peer.beginNoise();
+            if (SliceSettings.ofThisProcess().isPresent()) {
+                // Since the iteration began, this fork has waited for the others of its group to warm up.
+                meter.begin();
+            }
             meter.startTiming();
         }
     }
@@ -45,7 +50,9 @@ public final class NoiseWatch {
             meter = new NoiseMeter(HostFiles.ofThisHost());
         }
         server = NO_SERVER;
-        meter.begin();
+        if (SliceSettings.ofThisProcess().isEmpty()) {
+            meter.begin();
+        }
         isOn = true;
     }
 

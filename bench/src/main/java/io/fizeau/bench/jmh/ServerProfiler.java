@@ -11,7 +11,6 @@ import org.openjdk.jmh.profile.InternalProfiler;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
@@ -45,13 +44,13 @@ public final class ServerProfiler implements InternalProfiler {
         }
         final double messages = figures.messages();
         final List<Result<?>> rows = new ArrayList<>(List.of(
-                new ScalarResult("server:messages", messages, "#", AggregationPolicy.SUM),
-                new ScalarResult("server:cpu.norm", figures.cpuNs() / messages, "ns/op", AggregationPolicy.AVG)));
+                new IntervalResult("server:messages", messages, "#", AggregationPolicy.SUM),
+                new IntervalResult("server:cpu.norm", figures.cpuNs() / messages, "ns/op", AggregationPolicy.AVG)));
         new Allocation(figures.allocatedBytes(), figures.messages())
                 .perMessage("server:alloc.norm")
                 .ifPresent(rows::add);
         if (figures.polls() > 0) {
-            rows.add(new ScalarResult(
+            rows.add(new IntervalResult(
                     "server:polls.useful",
                     (double) figures.usefulPolls() / figures.polls(),
                     "share",

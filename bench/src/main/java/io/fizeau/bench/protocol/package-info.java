@@ -1,4 +1,4 @@
-/** What the protocols under the transports did: the kernel's TCP, Aeron's drivers, the network device. Reads, and changes nothing. */
+/** What a fork exchanges with its server and its coordinator: the echo protocol, and the files with its notes. */
 @NullMarked
 package io.fizeau.bench.protocol;
 

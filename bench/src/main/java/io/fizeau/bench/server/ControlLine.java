@@ -3,9 +3,9 @@ package io.fizeau.bench.server;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.server.ServerSettings.TraceFolder;
 import io.fizeau.bench.server.ServerStatistics.ServerNoise;
-import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.host.JvmManifest;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.node.CountsDatagrams;
@@ -141,12 +141,13 @@ public final class ControlLine {
     }
 
     /** Names and texts as one line of JSON, for the way from the server's process. Stateless and thread-safe. */
-    static final class JsonLine {
+    public static final class JsonLine {
         private static final ObjectMapper JSON = new ObjectMapper();
 
         private JsonLine() {}
 
-        static String of(final Map<String, String> texts) {
+        /** Returns the map as a JSON object without line breaks. */
+        public static String of(final Map<String, String> texts) {
             try {
                 return JSON.writeValueAsString(texts);
             } catch (final JsonProcessingException e) {
@@ -155,7 +156,7 @@ public final class ControlLine {
         }
 
         /** Empty if the line is no such thing. */
-        static Map<String, String> parse(final String line) {
+        public static Map<String, String> parse(final String line) {
             try {
                 return JSON.readValue(line, new TypeReference<LinkedHashMap<String, String>>() {});
             } catch (final JsonProcessingException e) {

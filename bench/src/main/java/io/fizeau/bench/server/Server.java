@@ -1,8 +1,8 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.load.LoadSettings.PeerWatch;
+import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
 import io.fizeau.bench.server.ServerStatistics.ServerNoise;
-import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.trace.Trace;

@@ -1,8 +1,8 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.pin.CpuAffinity;
-import io.fizeau.bench.pin.CpuPlacement;
-import io.fizeau.bench.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -113,7 +113,7 @@ public final class ServerMain {
      * How to run, from a command line. Undoes for the calling thread, and so for all that it starts, the pinning that this process
      * inherited.
      *
-     * @param cpu the serving thread's processor, or {@code none}.
+     * @param cpu the serving thread's CPU or {@code none}; on a remote host also {@code auto}.
      * @param allowedText the allowed processors; empty if the client, which is on another host, cannot know them.
      * @param idle the waiting.
      * @param service the service time.
@@ -123,7 +123,7 @@ public final class ServerMain {
         if (allowedText.isEmpty()) {
             final CpuSet here = CpuAffinity.allowed();
             final Sends sends = Idle.valueOf(idle) == Idle.SPIN ? Sends.EACH : Sends.GATHERED;
-            final CpuPlacement own = CpuPlacement.choose(CpuPlacement.NONE, CpuPlacement.AUTO, here);
+            final CpuPlacement own = CpuPlacement.choose(CpuPlacement.NONE, cpu, here);
             return ServerSettings.measuring(own.server(), here, sends)
                     .working(service)
                     .withSpareCpus(own.serverSpare(here));

@@ -1,15 +1,15 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.pin.PinnedThreads;
+import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.server.ControlLine.JsonLine;
 import io.fizeau.bench.server.ServerSettings.TraceFolder;
-import io.fizeau.bench.settings.BenchProperties;
-import io.fizeau.bench.settings.BenchmarkJvm;
-import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.trace.Trace;
+import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.LinkClient;
 import java.io.BufferedReader;
@@ -35,8 +35,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server in a JVM of its own, started from here with the same class path and the same flags as a fork, on this host or on another one
- * of the run. It ends when this process does, however that ends, because its standard input ends then.
+ * A server in its own JVM, on this host or on another host of the run. It has the JDK, class path, plug-ins and options
+ * of this JVM (see {@link JvmCommand}). It exits when its standard input closes, so it cannot outlive this process.
  */
 public final class ServerProcess implements Server {
     private static final long START_MS = TimeUnit.SECONDS.toMillis(30);
@@ -73,7 +73,7 @@ public final class ServerProcess implements Server {
     }
 
     /**
-     * Starts a server for a transport.
+     * Starts a server on this host.
      *
      * @param spec the transport's spec string.
      * @param bind where to listen, or {@code auto} for a free address on this host.
@@ -82,13 +82,21 @@ public final class ServerProcess implements Server {
      * @throws TransportException if it does not come up; the message is the server's own, where it had one.
      */
     public static ServerProcess start(final String spec, final String bind, final ServerSettings settings) {
-        final Optional<LinkClient> network = LinkClient.toOtherHosts();
-        if (network.isPresent()) {
-            final List<String> parameters = List.of(settings.idle().name(), settings.service());
-            return new ServerProcess(
-                    network.get().start(new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters)), network);
-        }
         return start(ServerMain.class, ServerMain.arguments(spec, bind, settings));
+    }
+
+    /**
+     * Requests a server on the server's host from the coordinator.
+     *
+     * @param cpu the serving thread's CPU on that host: a number, {@code auto} or {@code none}.
+     * @return the server, which the caller closes.
+     * @throws TransportException if it does not start.
+     */
+    public static ServerProcess startRemote(
+            final LinkClient network, final String spec, final String cpu, final ServerSettings settings) {
+        final List<String> parameters = List.of(settings.idle().name(), settings.service(), cpu);
+        return new ServerProcess(
+                network.start(new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters)), Optional.of(network));
     }
 
     /**
@@ -99,15 +107,7 @@ public final class ServerProcess implements Server {
      * @throws TransportException if it does not come up.
      */
     public static ServerProcess start(final Class<?> main, final List<String> args) {
-        final BenchProperties properties = BenchProperties.read();
-        final List<String> arguments = new ArrayList<>(BenchmarkJvm.flags());
-        arguments.addAll(properties.traceFlags());
-        arguments.add(main.getName());
-        arguments.addAll(args);
-        final List<String> command = new ArrayList<>(List.of(
-                properties.javaHome().resolve("bin").resolve("java").toString(), "-cp", properties.classPath()));
-        properties.classArchive().map(BenchmarkJvm::mappingClassesOf).ifPresent(command::addAll);
-        command.addAll(arguments);
+        final List<String> command = JvmCommand.current().commandLine(main, args);
         try {
             return new ServerProcess(new ProcessBuilder(command).start(), Optional.empty());
         } catch (final IOException e) {

@@ -1,6 +1,6 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Sends;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * @param cpu the processor of the serving thread; empty if it may run anywhere.
  * @param allowed where all other threads may run, which undoes the pinning inherited from whoever starts the server.
  * @param idle how the thread that polls the node waits, while somebody is connected and for a second after that.
- * @param service how long it works on each message, as {@link io.fizeau.bench.load.ServiceTime} reads it.
+ * @param service how long it works on each message, as {@link io.fizeau.bench.protocol.ServiceTime} reads it.
  * @param spareCpus the CPUs for the transport's driver threads, best first.
  */
 public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String service, List<Integer> spareCpus) {
@@ -56,7 +56,7 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
     /**
      * The same with a service time.
      *
-     * @param newService as {@link io.fizeau.bench.load.ServiceTime} reads it.
+     * @param newService as {@link io.fizeau.bench.protocol.ServiceTime} reads it.
      */
     public ServerSettings working(final String newService) {
         return new ServerSettings(cpu, allowed, idle, newService, spareCpus);

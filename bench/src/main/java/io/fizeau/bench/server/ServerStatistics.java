@@ -1,7 +1,7 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.noise.NoiseMeter;
-import io.fizeau.bench.noise.NoiseMeter.NoiseReport;
+import io.fizeau.bench.common.noise.NoiseMeter;
+import io.fizeau.bench.common.noise.NoiseMeter.NoiseReport;
 import io.fizeau.bench.server.ControlLine.JsonLine;
 import io.fizeau.core.host.HostFiles;
 import java.util.Map;

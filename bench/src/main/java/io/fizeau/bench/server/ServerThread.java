@@ -1,16 +1,17 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.load.EchoHandler;
-import io.fizeau.bench.load.EchoHandler.EchoCounts;
-import io.fizeau.bench.load.ServiceTime;
-import io.fizeau.bench.pin.CpuPlacement;
-import io.fizeau.bench.pin.CpuSet;
-import io.fizeau.bench.pin.DriverCpus;
-import io.fizeau.bench.pin.PinnedThreads;
-import io.fizeau.bench.pin.TransportNotes;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.DriverCpus;
+import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.pin.TransportNotes;
+import io.fizeau.bench.common.settings.JvmNotes;
+import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.protocol.EchoHandler;
+import io.fizeau.bench.protocol.EchoHandler.EchoCounts;
+import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.server.ServerStatistics.PollCounter;
-import io.fizeau.bench.stall.StallDetector;
-import io.fizeau.bench.stall.StallLog;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -27,13 +28,10 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -74,9 +72,7 @@ public final class ServerThread implements Server {
     private final EchoHandler responder;
     private final @Nullable Thread poller;
     private final Idle transportIdle;
-    private final Set<PollCounter> pollCounters = ConcurrentHashMap.newKeySet();
-    private final AtomicLong endedPolls = new AtomicLong();
-    private final AtomicLong endedUsefulPolls = new AtomicLong();
+    private final ServerCosts costs;
 
     private final ConfiguredTransport transport;
     private final Driving driving;
@@ -116,6 +112,7 @@ public final class ServerThread implements Server {
                 "server",
                 isOwn ? serving : settings.allowed(),
                 new DriverCpus(settings.spareCpus(), settings.allowed()));
+        this.costs = new ServerCosts(threads);
         this.isBlocking = transport.guarantees().has(Guarantee.BLOCKING_DELIVERY);
         this.isSentConcurrently = transport.guarantees().has(Guarantee.CONCURRENT_SEND);
         this.isPolledPerConnection = !isOwn && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
@@ -123,6 +120,7 @@ public final class ServerThread implements Server {
                 isOwn || isPolledPerConnection,
                 ServiceTime.parse(settings.service()),
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
+        responder.onPause(this::setPaused);
         this.node = transport.open(new NodeContext("server", threads, this::onError));
         try {
             this.listener = node.listen(bind, isPolledPerConnection ? pollingItself(responder, serving) : responder);
@@ -163,17 +161,20 @@ public final class ServerThread implements Server {
     @Override
     public Optional<ServerStatistics> statistics() {
         final EchoCounts counts = responder.counts();
-        return Optional.of(new ServerStatistics(
+        return Optional.of(costs.statistics(
                 counts.messages(),
                 counts.bytes(),
                 counts.wrong(),
-                errors.get() + listener.rejectedCount() + listener.droppedCount(),
-                threads.cpuNs(),
-                threads.allocatedBytes(),
-                endedPolls.get()
-                        + pollCounters.stream().mapToLong(PollCounter::polls).sum(),
-                endedUsefulPolls.get()
-                        + pollCounters.stream().mapToLong(PollCounter::useful).sum()));
+                errors.get() + listener.rejectedCount() + listener.droppedCount()));
+    }
+
+    private void setPaused(final boolean isPaused) {
+        if (costs.isPaused() != isPaused) {
+            // The detector allocates, so it runs while the counters are paused.
+            costs.setPaused(true);
+            stalls.setPaused(isPaused);
+            costs.setPaused(isPaused);
+        }
     }
 
     @Override
@@ -188,7 +189,8 @@ public final class ServerThread implements Server {
 
     @Override
     public Map<String, String> notes() {
-        final Map<String, String> notes = new LinkedHashMap<>();
+        final Map<String, String> notes = JvmNotes.of("server");
+        notes.put("serverTransport", transport.spec().text());
         notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinTrouble()));
         notes.put("serverDriving", listener.driving().name().toLowerCase(Locale.ROOT));
         notes.put("serverWaits", waits());
@@ -269,7 +271,7 @@ public final class ServerThread implements Server {
         // others. One that is asked for a new connection all the time must not sleep in between.
         final IdleStrategy deserted = Idle.SLEEP.newStrategy();
         final IdleDetector solitude = new IdleDetector(System::nanoTime);
-        final PollCounter counter = newCounter();
+        final PollCounter counter = costs.newPollCounter();
         final boolean isSpinning = settings.idle() == Idle.SPIN && !isBlocking && !isPolledPerConnection;
         try (StallDetector detector = isSpinning ? StallDetector.open() : StallDetector.DISABLED) {
             stalls = detector;
@@ -326,12 +328,6 @@ public final class ServerThread implements Server {
         counter.add(polls, polls - useless);
     }
 
-    private PollCounter newCounter() {
-        final PollCounter counter = new PollCounter();
-        pollCounters.add(counter);
-        return counter;
-    }
-
     /** For transports whose connections are each polled by a thread of their own, which this handler starts. */
     private ConnectionHandler pollingItself(final EchoHandler inner, final CpuSet cpus) {
         return new ConnectionHandler() {
@@ -357,7 +353,7 @@ public final class ServerThread implements Server {
     private void pollUntilClosed(final Connection connection) {
         final IdleStrategy idle =
                 isBlocking ? NoOpIdleStrategy.INSTANCE : settings.idle().newStrategy();
-        final PollCounter counter = newCounter();
+        final PollCounter counter = costs.newPollCounter();
         while (isRunning && connection.state() != ConnectionState.CLOSED) {
             final int count = connection.poll(POLL_LIMIT);
             if (!isBlocking) {
@@ -365,8 +361,6 @@ public final class ServerThread implements Server {
             }
             idle.idle(count);
         }
-        pollCounters.remove(counter);
-        endedPolls.addAndGet(counter.polls());
-        endedUsefulPolls.addAndGet(counter.useful());
+        costs.retire(counter);
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.pin.PinnedThreads;
+import io.fizeau.bench.common.pin.PinnedThreads;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.balance.Outcome;
 import io.fizeau.bench.jmh.Figure;
+import io.fizeau.bench.suite.balance.Outcome;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import java.time.Duration;

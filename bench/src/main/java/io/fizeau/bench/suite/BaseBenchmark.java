@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.Trial;
-import io.fizeau.bench.fixture.TrialSettings;
-import io.fizeau.bench.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.fork.fixture.Trial;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.Sends;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.BenchmarkMode;

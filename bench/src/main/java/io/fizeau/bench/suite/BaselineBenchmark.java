@@ -1,11 +1,11 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.baseline.BaselineTrial;
-import io.fizeau.bench.baseline.BaselineTrial.OneWay;
-import io.fizeau.bench.baseline.BaselineTrial.RoundTrips;
-import io.fizeau.bench.baseline.Loop;
-import io.fizeau.bench.doctor.ClockProbe;
+import io.fizeau.bench.common.noise.ClockProbe;
 import io.fizeau.bench.jmh.LatencyFigures;
+import io.fizeau.bench.suite.baseline.BaselineTrial;
+import io.fizeau.bench.suite.baseline.BaselineTrial.OneWay;
+import io.fizeau.bench.suite.baseline.BaselineTrial.RoundTrips;
+import io.fizeau.bench.suite.baseline.Loop;
 import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.settings.Sends;

@@ -1,13 +1,14 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.OpenLoopTrial;
-import io.fizeau.bench.fixture.OutageRecovery;
-import io.fizeau.bench.fixture.OutageRecovery.OutageCaller;
-import io.fizeau.bench.fixture.Trial.TracedTrial;
+import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.OutageRecovery;
+import io.fizeau.bench.fork.fixture.OutageRecovery.OutageCaller;
+import io.fizeau.bench.fork.fixture.Trial.TracedTrial;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Sends;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
@@ -111,8 +112,8 @@ public class BlackoutBenchmark extends ImpairedParams {
         final OutageRecovery recovery = OutageRecovery.of(answersNs, outage);
         trial.leave(figures -> figures.with(List.of(
                 Figure.mean("blackout:lasted", (double) (outage.endsNs() - outage.beganNs()) / NS_PER_MS, "ms"),
-                Figure.mean("blackout:first", ms(recovery.firstNs()), "ms"),
-                Figure.mean("blackout:recovered", ms(recovery.recoveredNs()), "ms"),
+                Figure.mean(Metrics.FIRST_DELIVERY, ms(recovery.firstNs())),
+                Figure.mean(Metrics.RECOVERY_TIME, ms(recovery.recoveredNs())),
                 Figure.mean("blackout:earlierRate", recovery.earlierPerSecond(), "1/s"),
                 Figure.count("blackout:unrecovered", recovery.recoveredNs().isEmpty() ? 1 : 0))));
     }

@@ -1,9 +1,9 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.balance.ClientCache;
-import io.fizeau.bench.balance.ClientCache.Shares;
-import io.fizeau.bench.balance.Outcome;
 import io.fizeau.bench.jmh.Figure;
+import io.fizeau.bench.suite.balance.ClientCache;
+import io.fizeau.bench.suite.balance.ClientCache.Shares;
+import io.fizeau.bench.suite.balance.Outcome;
 import io.fizeau.core.settings.Option;
 import java.time.Duration;
 import java.util.List;

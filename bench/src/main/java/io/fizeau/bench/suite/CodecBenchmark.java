@@ -1,14 +1,15 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.codec.Codec;
-import io.fizeau.bench.codec.Order;
-import io.fizeau.bench.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.load.ClosedLoop;
+import io.fizeau.bench.fork.load.PartTimes;
 import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.load.ClosedLoop;
-import io.fizeau.bench.load.LoadSettings.Check;
-import io.fizeau.bench.load.PartTimes;
+import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.suite.codec.Codec;
+import io.fizeau.bench.suite.codec.Order;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.settings.Sends;
+import io.fizeau.results.suite.Metrics;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -96,10 +97,10 @@ public class CodecBenchmark extends BaseBenchmark.TrialEnds<ClosedTrial> {
                 () -> encode(scratch, 0), () -> carried(ready), this::decodeReady, () -> carried(content));
         loop.end();
         return List.of(
-                Figure.mean("codec:encode", ns[0], "ns"),
-                Figure.mean("codec:decode", ns[2], "ns"),
+                Figure.mean(Metrics.ENCODE_TIME, ns[0]),
+                Figure.mean(Metrics.DECODE_TIME, ns[2]),
                 Figure.mean("codec:carry", ns[1], "ns"),
-                Figure.mean("codec:whole", ns[3], "ns"),
+                Figure.mean(Metrics.CODEC_ROUND_TRIP, ns[3]),
                 Figure.mean("codec:sum", (ns[0] + ns[1] + ns[2]) / ns[3], "share"),
                 Figure.mean("codec:bytes", meanBytes, "B"));
     }

@@ -1,15 +1,15 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.BenchmarkFixture;
-import io.fizeau.bench.fixture.TrialImpairment;
+import io.fizeau.bench.fork.counters.WireProtocol;
+import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.load.CreditedStream;
+import io.fizeau.bench.fork.load.PartTimes;
+import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
+import io.fizeau.bench.fork.load.SampleData;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.load.CreditedStream;
-import io.fizeau.bench.load.LoadSettings.Check;
-import io.fizeau.bench.load.PartTimes;
-import io.fizeau.bench.load.PhaseReport.PhaseCounts;
-import io.fizeau.bench.load.SampleData;
-import io.fizeau.bench.protocol.WireProtocol;
+import io.fizeau.bench.protocol.LoadSettings.Check;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
@@ -18,6 +18,7 @@ import io.fizeau.core.registry.TransportSpec.SpecPart;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Sends;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.layer.BatchLayer;
 import io.fizeau.transports.link.LinkClient;
 import io.fizeau.transports.link.impair.Impairment;
@@ -158,15 +159,15 @@ public class CompressionBenchmark extends BaseBenchmark.Ends {
         link.apply(Impairment.parse(impair));
         LatencyFigures.ofCost(cost)
                 .with(List.of(
-                        Figure.mean("compression:ratio", ratio, "B/B"),
-                        Figure.mean("compression:in", times.inNs, "ns"),
-                        Figure.mean("compression:out", times.outNs, "ns"),
+                        Figure.mean(Metrics.COMPRESSION_RATIO, ratio),
+                        Figure.mean(Metrics.COMPRESS_TIME, times.inNs),
+                        Figure.mean(Metrics.DECOMPRESS_TIME, times.outNs),
                         Figure.mean("compression:computed", computed, "Mbit/s"),
                         Figure.mean(
                                 "compression:single",
                                 mbit(messageBytes * (1 - 1 / ratio), times.inNs + times.outNs),
                                 "Mbit/s"),
-                        Figure.mean("compression:breakEven", breakEven, "Mbit/s")))
+                        Figure.mean(Metrics.BREAK_EVEN, breakEven)))
                 .leave();
         ends.endIteration();
     }

@@ -1,10 +1,10 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.EchoTrial;
-import io.fizeau.bench.fixture.ManyParams;
-import io.fizeau.bench.fixture.ManyParams.FanOutTrial;
-import io.fizeau.bench.fixture.ManyParams.SetUpTrial;
-import io.fizeau.bench.fixture.Trial;
+import io.fizeau.bench.fork.fixture.EchoTrial;
+import io.fizeau.bench.fork.fixture.ManyParams;
+import io.fizeau.bench.fork.fixture.ManyParams.FanOutTrial;
+import io.fizeau.bench.fork.fixture.ManyParams.SetUpTrial;
+import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.core.settings.Sends;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

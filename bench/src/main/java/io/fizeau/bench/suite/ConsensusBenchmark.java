@@ -1,9 +1,9 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.Trial;
-import io.fizeau.bench.fixture.Trial.ClosedTrial;
-import io.fizeau.bench.fixture.Trial.StreamTrial;
-import io.fizeau.bench.settings.BenchProperties;
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.fork.fixture.Trial;
+import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.Trial.StreamTrial;
 import io.fizeau.core.settings.Sends;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

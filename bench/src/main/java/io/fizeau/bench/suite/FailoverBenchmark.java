@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.OpenLoopTrial;
-import io.fizeau.bench.fixture.Trial.TracedTrial;
-import io.fizeau.bench.fixture.TrialSettings;
+import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.Trial.TracedTrial;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.core.settings.Sends;
 import io.fizeau.transports.consensus.MemberFault;
@@ -18,6 +18,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.AggregationPolicy;
@@ -30,12 +31,12 @@ import org.openjdk.jmh.results.AggregationPolicy;
  * leads; {@code failover:commit}, from then until it has committed a command. And {@code failover:gap}, the longest time between two answers,
  * which is all that the client sees.
  *
- * <p>The group runs in the benchmark's own process, whatever {@code server} says, because both must agree on when the failure begins.
+ * <p>The cluster runs in the fork, which injects the faults. So this benchmark has no {@code server} parameter.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 5)
-public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
+public class FailoverBenchmark extends BaseBenchmark.Pinned {
     private static final Duration LASTS = Duration.ofMillis(400);
     private static final long EVERY_NS = 2 * LASTS.toNanos();
 
@@ -56,6 +57,7 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
     public String rate;
 
     private final List<MemberFault> faults = new ArrayList<>();
+    private TracedTrial trial;
     private MemberFault.Kind kind;
     private long nextNs;
 
@@ -73,15 +75,22 @@ public class FailoverBenchmark extends BaseBenchmark.TrialEnds<TracedTrial> {
                 OpenLoopTrial.longestIterationSeconds(params));
     }
 
-    @Override
+    /** Schedules the first fault. */
+    @Setup(Level.Iteration)
     public void beginIteration() {
         faults.clear();
         trial.beginIteration();
         nextNs = System.nanoTime() + EVERY_NS / 4;
     }
 
-    /** Waits for what is under way, and reckons what the failures did. */
-    @Override
+    /** Stops the client and the cluster. */
+    @TearDown(Level.Trial)
+    public void close() {
+        trial.close();
+    }
+
+    /** Reports the failover times of the iteration. */
+    @TearDown(Level.Iteration)
     public void endIteration() {
         final long[] answersNs = trial.finish();
         final double longestNs = faults.stream()

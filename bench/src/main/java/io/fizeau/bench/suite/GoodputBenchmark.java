@@ -1,14 +1,15 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.RateWindow;
-import io.fizeau.bench.fixture.TheoryRows;
+import io.fizeau.bench.fork.counters.CounterSet.ProtocolCounts;
+import io.fizeau.bench.fork.fixture.RateWindow;
+import io.fizeau.bench.fork.fixture.TheoryRows;
+import io.fizeau.bench.fork.load.CreditedStream;
+import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.load.CreditedStream;
-import io.fizeau.bench.load.LoadSettings.Check;
-import io.fizeau.bench.load.PhaseReport.PhaseCounts;
-import io.fizeau.bench.protocol.CounterSet.ProtocolCounts;
+import io.fizeau.bench.protocol.LoadSettings.Check;
 import io.fizeau.core.settings.Sends;
+import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Locale;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -105,7 +106,7 @@ public class GoodputBenchmark extends ImpairedParams.LoopOverLink {
         final double payload = (double) counts.arrived() * messageBytes;
         LatencyFigures.ofCost(ends.cost(counts.arrived(), Double.NaN))
                 .with(List.of(
-                        Figure.mean("goodput", goodput, "Mbit/s"),
+                        Figure.mean(Metrics.GOODPUT, goodput),
                         Figure.mean(
                                 "wire:perPayloadByte",
                                 payload == 0 ? Double.NaN : protocol.wireBytes() / payload,

@@ -1,9 +1,9 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.BenchmarkFixture;
-import io.fizeau.bench.fixture.TrialImpairment;
-import io.fizeau.bench.fixture.TrialSettings;
-import io.fizeau.bench.protocol.WireProtocol;
+import io.fizeau.bench.fork.counters.WireProtocol;
+import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.Sends;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;

@@ -12,8 +12,6 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.keys.KeyFolder;
-import io.fizeau.transports.keys.KeyMaker;
-import io.fizeau.transports.keys.KeyRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -162,8 +160,7 @@ public class LayerBenchmark extends BaseBenchmark {
             return Settings.of(layer, options, Map.of());
         }
         folder = ScratchDirectory.create("fizeau-keys");
-        final Path keys =
-                KeyMaker.make(folder.resolve("keys"), KeyRequest.forThisHost()).path();
+        final Path keys = folder.resolve("keys");
         return Settings.of(layer, options, Map.of(KeyFolder.KEYS.name(), keys.toString()));
     }
 

@@ -1,18 +1,18 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.BenchmarkFixture;
-import io.fizeau.bench.fixture.HitTraces.HitEstimate;
-import io.fizeau.bench.fixture.OpenLoopTrial;
-import io.fizeau.bench.fixture.TheoryRows;
-import io.fizeau.bench.fixture.TrialImpairment;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.HitTraces.HitEstimate;
+import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.TheoryRows;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.load.ClosedLoop;
+import io.fizeau.bench.fork.load.OpenLoop;
+import io.fizeau.bench.fork.load.PhaseReport;
+import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.load.ClosedLoop;
-import io.fizeau.bench.load.LoadSettings.Check;
-import io.fizeau.bench.load.OpenLoop;
-import io.fizeau.bench.load.PhaseReport;
-import io.fizeau.bench.load.PhaseReport.PhaseCounts;
-import io.fizeau.bench.settings.BenchmarkJvm;
+import io.fizeau.bench.protocol.LoadSettings.Check;
 import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.settings.Sends;
 import java.util.List;
@@ -41,7 +41,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  *
  * <p>Secondary rows: the percentiles of all messages; {@code hit.estimated} of those that a loss has hit
  * ({@link HitEstimate}); {@code hit.known} the same where traces of both ends tell which those are, over our own protocols
- * ({@link io.fizeau.bench.fixture.HitTraces}); what the protocol did ({@link io.fizeau.bench.protocol.TransportCounters}); {@code theory:} what the textbook
+ * ({@link io.fizeau.bench.fork.fixture.HitTraces}); what the protocol did ({@link io.fizeau.bench.fork.counters.TransportCounters}); {@code theory:} what the textbook
  * says ({@link TheoryRows}).
  */
 @Fork(

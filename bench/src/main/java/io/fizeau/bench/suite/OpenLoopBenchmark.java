@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.OpenLoopTrial;
-import io.fizeau.bench.fixture.Trial.OpenTrial;
-import io.fizeau.bench.load.OpenLoop;
+import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.Trial.OpenTrial;
+import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.core.settings.Sends;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;

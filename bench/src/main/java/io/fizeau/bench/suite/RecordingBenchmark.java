@@ -1,11 +1,11 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.load.Arrivals;
-import io.fizeau.bench.load.PacedSender;
-import io.fizeau.bench.load.PacedSender.Outlet;
-import io.fizeau.bench.load.ResponseTracker;
-import io.fizeau.bench.stall.MessageLog;
-import io.fizeau.bench.stall.StallDetector;
+import io.fizeau.bench.common.stall.MessageLog;
+import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.fork.load.PacedSender;
+import io.fizeau.bench.fork.load.PacedSender.Outlet;
+import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.latency.SlowestMessages;
 import io.fizeau.core.random.SplitMix64;

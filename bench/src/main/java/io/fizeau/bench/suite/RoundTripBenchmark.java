@@ -1,7 +1,7 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.Trial.ClosedTrial;
-import io.fizeau.bench.load.ClosedLoop;
+import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.core.settings.Sends;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

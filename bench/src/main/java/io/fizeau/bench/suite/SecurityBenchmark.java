@@ -1,10 +1,10 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.Trial;
-import io.fizeau.bench.fixture.Trial.ClosedTrial;
-import io.fizeau.bench.fixture.Trial.StreamTrial;
-import io.fizeau.bench.load.ClosedLoop;
-import io.fizeau.bench.load.CreditedStream;
+import io.fizeau.bench.fork.fixture.Trial;
+import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.Trial.StreamTrial;
+import io.fizeau.bench.fork.load.ClosedLoop;
+import io.fizeau.bench.fork.load.CreditedStream;
 import io.fizeau.core.settings.Sends;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -1,20 +1,24 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.balance.BalancedLoop;
-import io.fizeau.bench.balance.Outcome;
-import io.fizeau.bench.fixture.WarmUp;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.JvmNotes;
+import io.fizeau.bench.fork.fixture.WarmUp;
 import io.fizeau.bench.jmh.Figure;
 import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.load.ServiceTime;
-import io.fizeau.bench.pin.CpuAffinity;
-import io.fizeau.bench.pin.CpuPlacement;
-import io.fizeau.bench.pin.CpuSet;
-import io.fizeau.bench.pin.PinnedThreads;
+import io.fizeau.bench.protocol.ForkFiles;
+import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.suite.balance.BalancedLoop;
+import io.fizeau.bench.suite.balance.Outcome;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Sends;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,6 +112,9 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
                         System.nanoTime()),
                 new PinnedThreads("balancing", serving),
                 error -> System.err.println(TransportException.textOf(error)));
+        final Map<String, String> notes = JvmNotes.of("client");
+        notes.putAll(loop.serverNotes());
+        BenchProperties.read().notes().ifPresent(path -> ForkFiles.write(path, notes));
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }
 
@@ -122,7 +129,7 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
     /** Leaves what became of the requests, and more. */
     final void leave(final Outcome outcome, final List<Figure> more) {
         final List<Figure> figures = new ArrayList<>(List.of(
-                Figure.mean("balancing:mean", outcome.latencies().meanNs(), "ns"),
+                Figure.mean(Metrics.MEAN_RESPONSE_TIME, outcome.latencies().meanNs()),
                 Figure.mean("balancing:expected", outcome.expectedNs(), "ns"),
                 Figure.mean("balancing:load", loop.load(), "share"),
                 Figure.mean("balancing:late", loop.latenessNs(), "ns")));

@@ -1,7 +1,7 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fixture.Trial.StreamTrial;
-import io.fizeau.bench.load.CreditedStream;
+import io.fizeau.bench.fork.fixture.Trial.StreamTrial;
+import io.fizeau.bench.fork.load.CreditedStream;
 import io.fizeau.core.settings.Sends;
 import java.util.Locale;
 import org.openjdk.jmh.annotations.AuxCounters;

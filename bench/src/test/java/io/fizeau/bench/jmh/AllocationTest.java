@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openjdk.jmh.results.ScalarResult;
 
 class AllocationTest {
     @ParameterizedTest
@@ -19,7 +18,7 @@ class AllocationTest {
         "9000, 0,"
     })
     void shouldReportOnlyWhatExceedsTheDetectionLimit(final long bytes, final long messages, final Double expected) {
-        assertThat(new Allocation(bytes, messages).perMessage("alloc").map(ScalarResult::getScore))
+        assertThat(new Allocation(bytes, messages).perMessage("alloc").map(IntervalResult::getScore))
                 .isEqualTo(Optional.ofNullable(expected));
     }
 }

@@ -2,13 +2,13 @@ package io.fizeau.bench.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.load.ClientEnd;
-import io.fizeau.bench.load.ControlChannel;
-import io.fizeau.bench.load.EchoHandler.Role;
-import io.fizeau.bench.load.LoadSettings;
-import io.fizeau.bench.load.LoadSettings.Check;
-import io.fizeau.bench.load.LoadSettings.PeerWatch;
-import io.fizeau.bench.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.fork.load.ClientEnd;
+import io.fizeau.bench.fork.load.ControlChannel;
+import io.fizeau.bench.protocol.EchoHandler.Role;
+import io.fizeau.bench.protocol.LoadSettings;
+import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.ControlFrame;
 import io.fizeau.core.registry.ConfiguredTransport;

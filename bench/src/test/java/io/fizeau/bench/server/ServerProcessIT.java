@@ -3,16 +3,17 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.fixture.BenchmarkFixture;
-import io.fizeau.bench.fixture.TrialSettings;
-import io.fizeau.bench.load.ClosedLoop;
-import io.fizeau.bench.load.LoadSettings.Check;
-import io.fizeau.bench.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.load.ClosedLoop;
+import io.fizeau.bench.protocol.LoadSettings.Check;
 import io.fizeau.bench.server.ServerStatistics.ServerNoise;
-import io.fizeau.bench.settings.BenchProperties;
-import io.fizeau.bench.settings.BenchmarkJvm;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.JvmManifest;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Sends;
 import java.io.BufferedReader;
@@ -57,7 +58,7 @@ class ServerProcessIT {
             assertThat(ServerNoise.parse(server.endNoise()))
                     .hasValueSatisfying(noise -> assertThat(noise.durationNs()).isPositive());
             assertThat(server.manifest())
-                    .containsEntry("collector", "Serial")
+                    .containsEntry("collector", JvmManifest.read().get("collector"))
                     .containsKeys("javaVersion", "flag.MaxHeapSize");
             // The answers did not get out of step.
             assertThat(server.statistics()).isPresent();

@@ -2,7 +2,7 @@ package io.fizeau.bench.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;

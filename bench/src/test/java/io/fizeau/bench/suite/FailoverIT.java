@@ -2,11 +2,11 @@ package io.fizeau.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.jmh.LatencyProfiler;
-import io.fizeau.bench.pin.CpuAffinity;
-import io.fizeau.bench.pin.CpuPlacement;
-import io.fizeau.bench.pin.CpuSet;
-import io.fizeau.bench.pin.PinnedThreads;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.load.PassThroughLayer;
+import io.fizeau.bench.fork.load.PassThroughLayer;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;

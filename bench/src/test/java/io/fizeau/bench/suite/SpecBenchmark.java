@@ -2,9 +2,10 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.results.suite.Column;
-import io.fizeau.results.suite.Format;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Plan;
 import io.fizeau.results.suite.Suite;
-import io.fizeau.results.suite.Suite.Plan;
 import io.fizeau.results.suite.SuiteProvider;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -42,17 +43,13 @@ public class SpecBenchmark {
     public static final class Provider implements SuiteProvider {
         @Override
         public List<Suite> suites() {
-            return List.of(new Suite(
-                    "specs",
-                    "SpecBenchmark.parse",
-                    "Reading a spec string",
-                    Plan.STANDARD,
-                    Suite.Reference.NONE,
-                    List.of(
-                            new Column("spec strings", Format.TEXT, "transport"),
-                            new Column("to read", Format.TIME, "time"),
-                            new Column("characters", Format.COUNT, "characters")),
-                    "to read: the mean time for one spec string."));
+            return List.of(Suite.builder("specs", "SpecBenchmark.parse", "Reading a spec string", Plan.STANDARD)
+                    .primary(Metrics.TIME)
+                    .table(
+                            "to read: the mean time for one spec string.",
+                            Column.of("to read", Metrics.TIME),
+                            Column.of(Metric.descriptive("characters", "#")))
+                    .build());
         }
     }
 }

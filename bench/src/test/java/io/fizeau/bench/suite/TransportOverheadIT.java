@@ -3,8 +3,8 @@ package io.fizeau.bench.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fizeau.bench.fixture.Trial.ClosedTrial;
-import io.fizeau.bench.fixture.TrialSettings;
+import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.Sends;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,10 +17,11 @@ import javax.management.ObjectName;
  * there as well and says why.
  */
 public final class JvmManifest {
+    /** HotSpot's collectors, as in {@code -XX:+Use<name>GC}. Other flags have the same form. */
+    public static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z", "Shenandoah", "Epsilon");
+
     /** A flag as {@code VM.flags} shows it: {@code -XX:+Name}, {@code -XX:-Name} or {@code -XX:Name=value}. */
     private static final Pattern FLAG = Pattern.compile("-XX:(?:([+-])(\\w+)|(\\w+)=(\\S*))");
-
-    private static final Pattern COLLECTOR = Pattern.compile("Use(\\w+)GC");
 
     private JvmManifest() {}
 
@@ -48,19 +50,25 @@ public final class JvmManifest {
             facts.put("flags", text);
             return;
         }
-        facts.put("collector", HostFiles.UNAVAILABLE + "no flag names one");
         final Matcher flag = FLAG.matcher(text);
         while (flag.find()) {
             final String name = flag.group(2) == null ? flag.group(3) : flag.group(2);
             final String value = flag.group(1) == null
                     ? flag.group(4)
                     : Boolean.toString(flag.group(1).equals("+"));
-            final Matcher collector = COLLECTOR.matcher(name);
-            if (collector.matches() && value.equals("true")) {
-                facts.put("collector", collector.group(1));
-            }
             facts.put("flag." + name, value);
         }
+        addCollector(facts);
+    }
+
+    /** Adds the entry {@code collector}, which it derives from the entries {@code flag.<name>}. */
+    public static void addCollector(final Map<String, String> manifest) {
+        manifest.put(
+                "collector",
+                COLLECTORS.stream()
+                        .filter(name -> "true".equals(manifest.get("flag.Use" + name + "GC")))
+                        .findFirst()
+                        .orElse(HostFiles.UNAVAILABLE + "no flag names one"));
     }
 
     /**

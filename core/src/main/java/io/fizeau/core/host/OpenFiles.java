@@ -30,11 +30,11 @@ public final class OpenFiles {
      * @param endsHere how many ends of each it has: 1, or 2 where client and server are one process.
      * @return one line that names the limit and what raises it; empty if it can, as far as is known before they are made.
      */
-    public static Optional<String> hindrance(final long connections, final int endsHere) {
-        return hindrance(connections, endsHere, most());
+    public static Optional<String> limitError(final long connections, final int endsHere) {
+        return limitError(connections, endsHere, most());
     }
 
-    static Optional<String> hindrance(final long connections, final int endsHere, final OptionalLong most) {
+    static Optional<String> limitError(final long connections, final int endsHere, final OptionalLong most) {
         final long needed = endsHere * connections + OTHER_FILES;
         return most.isPresent() && needed > most.getAsLong()
                 ? Optional.of(connections + " connections need " + needed

@@ -134,6 +134,16 @@ public final class LatencyRecorder {
         }
     }
 
+    /**
+     * Returns the median of the values recorded since the previous call or reset, and keeps them. Only the first call
+     * allocates.
+     *
+     * @return nanoseconds, to one part in a thousand; NaN if there are no such values.
+     */
+    public double recentMedianNs() {
+        return values.recentMedian();
+    }
+
     private void forgetOrder() {
         previousIndex = 0;
         slowestIndex = 0;
@@ -163,6 +173,7 @@ public final class LatencyRecorder {
 
         private final int[] counts;
         private final Histogram spilled;
+        private int[] earlier = {}; // the counts at the last call of recentMedian
 
         /** For values from 0 to the given one. */
         LatencyCounts(final long greatest) {
@@ -191,11 +202,29 @@ public final class LatencyRecorder {
             }
             target.add(spilled);
             spilled.reset();
+            Arrays.fill(earlier, 0);
+        }
+
+        double recentMedian() {
+            if (earlier.length == 0) {
+                earlier = new int[counts.length];
+            }
+            long total = 0;
+            for (int index = 0; index < counts.length; index++) {
+                total += counts[index] - earlier[index];
+            }
+            int index = -1;
+            for (long seen = 0; 2 * seen < total; seen += counts[index] - earlier[index]) {
+                index++;
+            }
+            System.arraycopy(counts, 0, earlier, 0, counts.length);
+            return total > 0 ? value(index) : Double.NaN;
         }
 
         /** Forgets what was counted; allocates nothing. */
         void reset() {
             Arrays.fill(counts, 0);
+            Arrays.fill(earlier, 0);
             spilled.reset();
         }
 

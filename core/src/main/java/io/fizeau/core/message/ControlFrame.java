@@ -116,6 +116,16 @@ public final class ControlFrame {
         writeMeant(buffer, Kind.ASK, request, run, phase);
     }
 
+    /** Marks the request at offset 0 as sent between two time slices, when the server's costs do not count. */
+    public static void markPaused(final MutableDirectBuffer buffer) {
+        putLong(buffer, NEXT, 1);
+    }
+
+    /** Returns whether {@link #markPaused} has marked a request. */
+    public static boolean isPaused(final DirectBuffer buffer, final int offset) {
+        return next(buffer, offset) == 1;
+    }
+
     /**
      * Writes how far a phase is.
      *

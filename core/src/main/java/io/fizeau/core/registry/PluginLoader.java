@@ -116,6 +116,11 @@ public final class PluginLoader extends URLClassLoader {
         return plugins.isEmpty() ? List.of() : List.of("-D" + PROPERTY + '=' + plugins);
     }
 
+    /** Returns whether a transport or layer comes from a plug-in. */
+    public static boolean isPlugin(final Object provider) {
+        return provider.getClass().getClassLoader() instanceof PluginLoader;
+    }
+
     /** Jars and folders of classes, in the order of the class path. */
     public List<Path> classPath() {
         return classPath;

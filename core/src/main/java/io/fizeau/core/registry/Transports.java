@@ -180,10 +180,17 @@ public final class Transports {
             final Class<T> service,
             final Function<T, String> name) {
         try {
-            final Stream<T> ofPlugins = plugins.stream().flatMap(plugin -> plugin.providers(service));
-            final Stream<T> ofFizeau =
-                    ServiceLoader.load(service, loader).stream().map(ServiceLoader.Provider::get);
-            return index(Stream.concat(ofFizeau, ofPlugins).toList(), kind(service), name);
+            final List<T> ofPlugins = plugins.stream()
+                    .flatMap(plugin -> plugin.providers(service))
+                    .toList();
+            final List<String> pluginTypes = ofPlugins.stream()
+                    .map(provider -> provider.getClass().getName())
+                    .toList();
+            // A plug-in that also has a suite is on the class path too.
+            final Stream<T> ofFizeau = ServiceLoader.load(service, loader).stream()
+                    .filter(provider -> !pluginTypes.contains(provider.type().getName()))
+                    .map(ServiceLoader.Provider::get);
+            return index(Stream.concat(ofFizeau, ofPlugins.stream()).toList(), kind(service), name);
         } catch (final ServiceConfigurationError | LinkageError e) {
             final Throwable cause = e.getCause() == null ? e : e.getCause();
             throw TransportException.badRequest(

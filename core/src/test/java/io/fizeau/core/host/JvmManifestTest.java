@@ -16,7 +16,9 @@ class JvmManifestTest {
     @Test
     void shouldKeepFlagsThatAreNotAsTheyCome() {
         Map<String, String> facts = new LinkedHashMap<>();
-        JvmManifest.addFlags(facts, "-XX:CICompilerCount=2 -XX:-UsePerfData -XX:+UseSerialGC -XX:OnError= \n");
+        JvmManifest.addFlags(
+                facts,
+                "-XX:CICompilerCount=2 -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseMaximumCompactionOnSystemGC -XX:OnError= \n");
 
         assertThat(facts)
                 .containsEntry("collector", "Serial")

@@ -91,7 +91,7 @@ public final class Artifact {
         runs.take().forEach(result -> results.add(told(result)));
         say("tables");
         new DocTables(home, runner).refresh().forEach(result -> results.add(told(result)));
-        results.add(told(step("figures", "fizeau notebooks --figures docs/figures")));
+        results.add(told(step("figures", "notebooks/run.sh --figures docs/figures")));
         results.add(told(step(
                 "curves",
                 "mvnw -q -B -ntp verify -DskipITs -pl transports -am -Dtest=CurvesTest"

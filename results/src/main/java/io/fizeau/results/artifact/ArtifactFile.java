@@ -2,7 +2,7 @@ package io.fizeau.results.artifact;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import java.util.TreeMap;
 
 /** A JSON file that people wrote for this package: each thing that is wrong with it becomes one line that names the place. */
 final class ArtifactFile {
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private final Path file;
     private final JsonNode root;
@@ -27,7 +26,7 @@ final class ArtifactFile {
     static ArtifactFile read(final Path file, final String schema) {
         final JsonNode root;
         try {
-            root = MAPPER.readTree(Files.readString(file));
+            root = Json.MAPPER.readTree(Files.readString(file));
         } catch (final NoSuchFileException e) {
             throw new ResultsException(file + ": there is no such file");
         } catch (final JsonProcessingException e) {

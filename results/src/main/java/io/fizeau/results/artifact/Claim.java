@@ -2,7 +2,7 @@ package io.fizeau.results.artifact;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.stats.PairedRatio;
+import io.fizeau.results.stats.RatioEstimate;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,5 +148,5 @@ record Claim(String id, String doc, String quote, Optional<Test> test, String wh
      * @param measured the geometric mean over forks with its 95 % interval, empty where nothing was found.
      * @param why what a reader should know; empty for a claim that simply holds.
      */
-    record ClaimResult(Claim claim, ClaimVerdict verdict, Optional<PairedRatio> measured, String why) {}
+    record ClaimResult(Claim claim, ClaimVerdict verdict, Optional<RatioEstimate> measured, String why) {}
 }

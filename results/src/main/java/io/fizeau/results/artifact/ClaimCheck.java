@@ -10,9 +10,8 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.stats.PairedRatio;
+import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.validity.Validity;
-import io.fizeau.results.validity.ValidityRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Holds the claims of the docs against the reference runs. A figure is the geometric mean over forks, a ratio that of the forks of
- * the same round, each with the 95 % interval of Student's t on logarithms ({@link PairedRatio}); a claim holds if all of the
+ * the same round, each with the 95 % interval of Student's t on logarithms ({@link RatioEstimate}); a claim holds if all of the
  * interval is within its limits, and is broken if all of it is outside. Invalid rows prove nothing. One thread.
  */
 final class ClaimCheck {
@@ -63,7 +62,9 @@ final class ClaimCheck {
         final Path place = reference.of(test.run());
         if (!Files.exists(place) && PackedRun.file(place).isEmpty()) {
             return broken(
-                    claim, "there is no run " + test.run() + ": ./fizeau artifact --only " + test.run() + " makes it");
+                    claim,
+                    "there is no run " + test.run() + ": results/reference/artifact --only " + test.run()
+                            + " makes it");
         }
         final Run run = runs.computeIfAbsent(test.run(), name -> RunReader.read(place));
         final Optional<String> absent = Stream.concat(Stream.of(test.figure()), test.over().stream())
@@ -76,7 +77,7 @@ final class ClaimCheck {
         }
         final Row row = row(run, test.figure());
         final Measure measure = measure(row, test.figure());
-        final PairedRatio measured;
+        final RatioEstimate measured;
         if (test.over().isPresent()) {
             final Row other = row(run, test.over().get());
             final Measure divisor = measure(other, test.over().get());
@@ -100,7 +101,7 @@ final class ClaimCheck {
                 : result;
     }
 
-    private static ClaimResult judge(final Claim claim, final Claim.Test test, final PairedRatio measured) {
+    private static ClaimResult judge(final Claim claim, final Claim.Test test, final RatioEstimate measured) {
         if (measured.pairs() < 2) {
             return new ClaimResult(
                     claim,
@@ -151,7 +152,7 @@ final class ClaimCheck {
 
     private static Row row(final Run run, final Claim.Figure figure) {
         final Row row = rows(run, figure).get(0);
-        final Validity validity = Validity.of(run, row, ValidityRules.standard());
+        final Validity validity = Validity.of(run, row);
         if (!validity.isValid()) {
             throw new ResultsException(
                     "the row is INVALID: " + validity.reasons().get(0));
@@ -164,21 +165,21 @@ final class ClaimCheck {
                 .orElseThrow(() -> new ResultsException("the row has no measure " + figure.measure()));
     }
 
-    private static PairedRatio alone(final Row row, final Measure measure) {
+    private static RatioEstimate alone(final Row row, final Measure measure) {
         final double[] values = row.okForks().stream().mapToDouble(measure::of).toArray();
         final double[] ones = new double[values.length];
         Arrays.fill(ones, 1);
-        return PairedRatio.of(ones, values);
+        return RatioEstimate.paired(ones, values);
     }
 
-    private static PairedRatio ratio(
+    private static RatioEstimate ratio(
             final Row row, final Measure measure, final Row other, final Measure otherMeasure) {
         final double[][] values = ForkMetrics.byRound(
                 other,
                 fork -> otherMeasure.of(fork) * nanoseconds(otherMeasure.unit()),
                 row,
                 fork -> measure.of(fork) * nanoseconds(measure.unit()));
-        return PairedRatio.of(values[0], values[1]);
+        return RatioEstimate.paired(values[0], values[1]);
     }
 
     private static boolean isTime(final String unit) {

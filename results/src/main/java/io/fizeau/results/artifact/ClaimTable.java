@@ -2,7 +2,7 @@ package io.fizeau.results.artifact;
 
 import io.fizeau.results.artifact.Claim.ClaimResult;
 import io.fizeau.results.artifact.Claim.ClaimVerdict;
-import io.fizeau.results.stats.PairedRatio;
+import io.fizeau.results.stats.RatioEstimate;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class ClaimTable {
         if (result.measured().isEmpty()) {
             return result.verdict() == ClaimVerdict.RECORDED ? "not by this command: " + why : why;
         }
-        final PairedRatio measured = result.measured().get();
+        final RatioEstimate measured = result.measured().get();
         final String unit = result.claim().test().map(Claim.Test::unit).orElse("");
         return quantity(measured.ratio(), unit)
                 + (measured.pairs() < 2

@@ -5,19 +5,16 @@ import io.fizeau.results.artifact.Artifact.ArtifactProfile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A run that belongs to the reference.
  *
- * @param name what it is called, for {@code --only}; the folder's name too, unless there are sides.
+ * @param name the value for {@code --only}, and the name of its archive.
  * @param what one line on what it is for.
- * @param sides where one command measures two sides in turn: the folder for each side, by {@code base} and {@code candidate};
- *     otherwise empty.
  * @param minutes how long it is expected to take.
  * @param command the arguments of {@code ./fizeau}.
  */
-record PlannedRun(String name, String what, Map<String, String> sides, double minutes, List<String> command) {
+record PlannedRun(String name, String what, double minutes, List<String> command) {
     static final String SCHEMA = "fizeau.artifact-plan/1";
 
     /** What {@code plan.json} says, in its order. */
@@ -36,19 +33,9 @@ record PlannedRun(String name, String what, Map<String, String> sides, double mi
             if (command.isEmpty()) {
                 throw file.wrong(of + " has no command for the profile " + profile.label());
             }
-            runs.add(new PlannedRun(
-                    name,
-                    file.text(node, of, "what"),
-                    ArtifactFile.texts(node.path("sides")),
-                    file.number(how, of, "minutes"),
-                    command));
+            runs.add(new PlannedRun(name, file.text(node, of, "what"), file.number(how, of, "minutes"), command));
         }
         return List.copyOf(runs);
-    }
-
-    /** The folders under {@code results/reference} that this run fills. */
-    List<String> folders() {
-        return sides.isEmpty() ? List.of(name) : List.copyOf(sides.values());
     }
 
     /** The whole arguments: redacted, and to a folder of its own, before the options for JMH. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class ReferenceFolder {
     /** What is left out of the committed copy, beside what no packed run has. */
-    private static final Set<String> LEFT_OUT = Set.of("jmh.log", "jmh.json", "report.html", "pilot", "traces");
+    private static final Set<String> LEFT_OUT = Set.of("jmh.log", "jmh.json", "report.html", "traces");
 
     private final Path reference;
     private final Path home;
@@ -36,46 +36,36 @@ final class ReferenceFolder {
     }
 
     /**
-     * Finds the run folders that a command left, one for each name.
+     * Returns the run folder that a command created.
      *
-     * @throws ResultsException if one is not there, or is not a whole run that may be shown to others.
+     * @throws ResultsException if it is missing, incomplete, or not redacted.
      */
-    List<Path> check(final PlannedRun run, final Path made) throws IOException {
+    Path check(final Path made) throws IOException {
         final List<Path> found;
         try (Stream<Path> inside = Files.list(made)) {
             found = inside.filter(folder -> Files.exists(folder.resolve("manifest.json")))
                     .sorted()
                     .toList();
         }
-        final List<Path> chosen = run.sides().isEmpty()
-                ? found
-                : run.sides().keySet().stream()
-                        .flatMap(side -> found.stream()
-                                .filter(folder ->
-                                        folder.getFileName().toString().endsWith("-" + side)))
-                        .toList();
-        if (chosen.size() != run.folders().size()) {
-            throw new ResultsException("left " + chosen.size() + " run folders where "
-                    + run.folders().size() + " were expected");
+        if (found.size() != 1) {
+            throw new ResultsException("created " + found.size() + " run folders instead of one");
         }
-        for (final Path folder : chosen) {
-            final Run read = RunReader.read(folder);
-            if (!read.manifest().complete()) {
-                throw new ResultsException(
-                        "the run is incomplete: " + read.manifest().incompleteReason());
-            }
-            final long failed =
-                    read.manifest().forks().stream().filter(fork -> !fork.ok()).count();
-            if (failed > 0) {
-                throw new ResultsException(
-                        failed + " of " + read.manifest().forks().size() + " forks failed");
-            }
-            for (final String name : LEFT_OUT) {
-                ScratchDirectory.deleteEntry(made, folder.resolve(name));
-            }
-            refuseNamesOf(folder);
+        final Path folder = found.get(0);
+        final Run read = RunReader.read(folder);
+        if (!read.manifest().complete()) {
+            throw new ResultsException(
+                    "the run is incomplete: " + read.manifest().incompleteReason());
         }
-        return chosen;
+        final long failed =
+                read.manifest().forks().stream().filter(fork -> !fork.ok()).count();
+        if (failed > 0) {
+            throw new ResultsException(failed + " of " + read.manifest().forks().size() + " forks failed");
+        }
+        for (final String name : LEFT_OUT) {
+            ScratchDirectory.deleteEntry(made, folder.resolve(name));
+        }
+        refuseNamesOf(folder);
+        return folder;
     }
 
     /** Packs a checked folder as the named run. Returns the new path of an unpacked folder of that name, if any. */

@@ -55,9 +55,7 @@ final class ReferenceRuns {
             if (ended.status() != 0 && ended.status() != 1) {
                 return kept(run, ended.inWords());
             }
-            for (final Path folder : reference.check(run, made)) {
-                ready.put(name(run, folder), folder);
-            }
+            ready.put(run.name(), reference.check(made));
             final double minutes = (System.nanoTime() - start) / 60e9;
             return StepResult.done(run.name(), String.format(Locale.ROOT, "measured in %.1f min", minutes));
         } catch (final ResultsException | IOException e) {
@@ -82,15 +80,6 @@ final class ReferenceRuns {
         });
         ready.clear();
         return results;
-    }
-
-    private static String name(final PlannedRun run, final Path folder) {
-        final String made = String.valueOf(folder.getFileName());
-        return run.sides().entrySet().stream()
-                .filter(side -> made.endsWith("-" + side.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElse(run.name());
     }
 
     private static StepResult kept(final PlannedRun run, final String why) {

@@ -1,22 +1,25 @@
 package io.fizeau.results.choose;
 
+import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Figures;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
- * What a user needs of a transport. {@link RequirementsParser} makes and checks it.
+ * The requirements for a transport. {@link RequirementsParser} creates and validates them.
  *
- * @param ratePerSecond messages a second; empty if one at a time is enough.
- * @param sizeBytes of a message, header included.
- * @param rttNs the round trip that the network adds; 0 for none.
- * @param loss the share of packets that it loses each way; 0 for none.
- * @param limits to the latency, each percentile once.
- * @param bandwidthMbit what the network carries, in megabits per second; infinite if it is no limit.
- * @param data what the messages contain, by the names of the suite {@code compression}; empty if they are not to be compressed.
- * @param guarantees what the transport has to promise, by the names of {@code fizeau list}.
+ * @param ratePerSecond empty for a closed loop with one message in flight.
+ * @param sizeBytes the message size, including the header.
+ * @param rttNs the RTT of the network; 0 for none.
+ * @param loss the fraction of packets lost in each direction.
+ * @param bandwidthMbit infinite if unlimited.
+ * @param data the kind of payload, as the compression suite names it; empty if compression is of no interest.
+ * @param limits at most one for each metric.
+ * @param guarantees as {@code fizeau list} names them.
  */
 public record Requirements(
         OptionalDouble ratePerSecond,
@@ -29,15 +32,15 @@ public record Requirements(
         List<String> guarantees) {
     private static final double BITS_PER_MBIT = 1e6;
 
-    /** {@return the same over a link of some bandwidth, for which messages have to cross hosts} */
+    /** Returns a copy with a bandwidth limit, which also requires {@code cross-host}. */
     Requirements over(final double mbit, final String kindOfData) {
-        final List<String> promised = Stream.concat(guarantees.stream(), Stream.of("cross-host"))
+        final List<String> required = Stream.concat(guarantees.stream(), Stream.of("cross-host"))
                 .distinct()
                 .toList();
-        return new Requirements(ratePerSecond, sizeBytes, rttNs, loss, mbit, kindOfData, limits, promised);
+        return new Requirements(ratePerSecond, sizeBytes, rttNs, loss, mbit, kindOfData, limits, required);
     }
 
-    /** {@return the megabits per second that the messages have before they are compressed; 0 for one at a time} */
+    /** Returns the uncompressed payload rate; 0 for a closed loop. */
     double neededMbit() {
         return ratePerSecond.orElse(0) * sizeBytes * Byte.SIZE / BITS_PER_MBIT;
     }
@@ -65,21 +68,41 @@ public record Requirements(
         if (!data.isEmpty()) {
             parts.add("data " + data);
         }
-        limits.forEach(limit -> parts.add(limit.point() + " <= " + Figures.duration(limit.limitNs())));
+        limits.forEach(limit -> parts.add(limit.toString()));
         parts.addAll(guarantees);
         return String.join(", ", parts);
     }
 
-    /**
-     * What a percentile of the latency may be at the most.
-     *
-     * @param point {@code p50}, {@code p90}, {@code p99}, {@code p99.9}, {@code p99.99} or {@code max}.
-     * @param limitNs nanoseconds, over 0.
-     */
-    public record Limit(String point, double limitNs) {
-        /** {@return the share of the messages that may take longer; 0 for the maximum} */
-        double beyond() {
-            return point.equals("max") ? 0 : 1 - Double.parseDouble(point.substring(1)) / 100;
+    Fields fields() {
+        final Fields limitsNs = new Fields();
+        limits.forEach(limit -> limitsNs.with(limit.metric().id(), limit.limitNs()));
+        return new Fields()
+                .with("ratePerSecond", ratePerSecond.orElse(Double.NaN))
+                .with("sizeBytes", sizeBytes)
+                .with("rttNs", rttNs)
+                .with("loss", loss)
+                .with("bandwidthMbit", bandwidthMbit)
+                .with("data", data)
+                .with("limitsNs", limitsNs)
+                .with("guarantees", guarantees);
+    }
+
+    /** An upper limit for a latency percentile or for the CPU time per message. */
+    public record Limit(Metric metric, double limitNs) {
+        boolean isPercentile() {
+            return Metrics.PERCENTILES.contains(metric.id());
+        }
+
+        /** Returns the fraction of the messages that lie beyond a percentile; 0 for the maximum. */
+        double tailFraction() {
+            return metric.equals(Metrics.MAX)
+                    ? 0
+                    : 1 - Double.parseDouble(metric.id().substring(1)) / 100;
+        }
+
+        @Override
+        public String toString() {
+            return metric.id() + " <= " + Figures.duration(limitNs);
         }
     }
 }

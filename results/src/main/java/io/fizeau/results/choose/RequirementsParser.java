@@ -1,19 +1,22 @@
 package io.fizeau.results.choose;
 
 import io.fizeau.results.choose.Requirements.Limit;
-import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Reads needs as a user writes them; what is wrong is one line that says what is allowed. Stateless. */
+/** Parses requirements from the values of command-line options. Stateless. */
 public final class RequirementsParser {
-    /** What a transport can promise, by the names of {@code fizeau list} and of the manifests. */
+    /** The guarantees, as {@code fizeau list} and the manifests name them. */
     static final List<String> GUARANTEES = List.of(
             "reliable",
             "ordered",
@@ -40,11 +43,16 @@ public final class RequirementsParser {
     private static final Pattern DATA = Pattern.compile("text|ticks|[1-9]\\d{0,2}(\\.\\d{1,3})?");
     private static final Pattern SIZE = Pattern.compile("[1-9]\\d{0,7}");
     /** What a link can add, both ways together; and longer than any deadline that an open loop is given. */
-    private static final double MOST_NS = 20e9;
+    private static final double MAX_NS = 20e9;
     /** A link loses packets in steps of this. */
-    private static final double LEAST_LOSS = 1e-6;
+    private static final double MIN_LOSS = 1e-6;
 
-    private static final double MOST_RATE = 1e9;
+    private static final double MAX_RATE = 1e9;
+
+    private static final List<Metric> LIMITED_METRICS = Stream.concat(
+                    Metrics.PERCENTILES.stream().map(Metrics::percentile),
+                    Stream.of(Metrics.CLIENT_CPU, Metrics.SERVER_CPU))
+            .toList();
 
     private RequirementsParser() {}
 
@@ -69,7 +77,7 @@ public final class RequirementsParser {
         if (rate.isEmpty() && limits.isEmpty()) {
             throw new ResultsException(
                     "nothing to measure by: give --rate, --slo or both, such as --rate 10k --slo p99=5ms;"
-                            + " what each transport promises is in 'fizeau list'");
+                            + " the guarantees of each transport are in 'fizeau list'");
         }
         if (!SIZE.matcher(size).matches()) {
             throw new ResultsException((size.isEmpty() ? "--size is missing" : "--size " + size + " is not allowed")
@@ -111,7 +119,7 @@ public final class RequirementsParser {
         }
         if (!data.isEmpty() && !DATA.matcher(data).matches()) {
             throw new ResultsException("--data " + data
-                    + " is not allowed: it takes text, ticks, or a number for data that shrinks to that part, such as"
+                    + " is not allowed: it takes text, ticks, or a compression ratio, such as"
                     + " --data text");
         }
         return needs.over(mbit, data);
@@ -121,7 +129,7 @@ public final class RequirementsParser {
         final String lower = text.toLowerCase(Locale.ROOT);
         final double factor = lower.endsWith("k") ? 1e3 : lower.endsWith("m") ? 1e6 : 1;
         final double rate = number(factor == 1 ? lower : lower.substring(0, lower.length() - 1)) * factor;
-        if (!(rate > 0 && rate <= MOST_RATE)) {
+        if (!(rate > 0 && rate <= MAX_RATE)) {
             throw new ResultsException(
                     "--rate " + text + " is not allowed: it takes messages a second, over 0 and up to"
                             + " 1000M, such as 10000, 10k or 1M");
@@ -130,12 +138,10 @@ public final class RequirementsParser {
     }
 
     private static double loss(final String text) {
-        final boolean isPercent = text.endsWith("%");
-        final double number = number(isPercent ? text.substring(0, text.length() - 1) : text);
-        final double share = isPercent ? number / 100 : number;
-        if (!(share == 0 || (share >= LEAST_LOSS && share < 1))) {
+        final double share = fraction(text);
+        if (!(share == 0 || (share >= MIN_LOSS && share < 1))) {
             throw new ResultsException(
-                    "--loss " + text + " is not allowed: it takes the share of packets that is lost each"
+                    "--loss " + text + " is not allowed: it takes the fraction of packets that is lost each"
                             + " way, 0 or from 0.0001% to below 100%, such as 1%");
         }
         return share;
@@ -145,13 +151,23 @@ public final class RequirementsParser {
         return digits.matches("\\d{1,12}(\\.\\d{1,9})?") ? Double.parseDouble(digits) : Double.NaN;
     }
 
-    private static double time(final String what, final String text, final boolean mayBeZero) {
+    /** Parses {@code 1%} or {@code 0.01}; returns NaN for any other form. */
+    static double fraction(final String text) {
+        return text.endsWith("%") ? number(text.substring(0, text.length() - 1)) / 100 : number(text);
+    }
+
+    /** Parses a duration such as {@code 2ms}; returns NaN for any other form. */
+    static double nanoseconds(final String text) {
         final Matcher form = TIME.matcher(text);
-        if (form.matches()) {
-            final double ns = Double.parseDouble(form.group(1)) * UNIT_NS.getOrDefault(form.group(2), 1.0);
-            if (ns <= MOST_NS && (ns > 0 || mayBeZero)) {
-                return ns;
-            }
+        return form.matches()
+                ? Double.parseDouble(form.group(1)) * UNIT_NS.getOrDefault(form.group(2), 1.0)
+                : Double.NaN;
+    }
+
+    private static double time(final String what, final String text, final boolean mayBeZero) {
+        final double ns = nanoseconds(text);
+        if (ns <= MAX_NS && (ns > 0 || mayBeZero)) {
+            return ns;
         }
         throw new ResultsException(
                 what + " is not allowed: it takes a time with its unit (ns, us, ms or s) up to 20s, such as 2ms");
@@ -160,17 +176,20 @@ public final class RequirementsParser {
     private static List<Limit> limits(final List<String> texts) {
         final List<Limit> limits = new ArrayList<>();
         for (final String text : texts) {
-            final int equals = text.indexOf('=');
-            final String point = equals < 0 ? text : text.substring(0, equals);
-            if (equals < 0 || !Percentile.POINTS.contains(point)) {
-                throw new ResultsException(
-                        "--slo " + text + " is not allowed: it takes a percentile and a time, such as"
-                                + " p99=5ms; the percentiles are " + String.join(", ", Percentile.POINTS));
+            final String[] pair = text.split("=", 2);
+            final Optional<Metric> metric = LIMITED_METRICS.stream()
+                    .filter(known -> pair.length == 2 && known.id().equals(pair[0]))
+                    .findFirst();
+            if (metric.isEmpty()) {
+                throw new ResultsException("--slo " + text + " is not allowed: it takes a metric and a time, such as"
+                        + " p99=5ms; the metrics are "
+                        + String.join(
+                                ", ", LIMITED_METRICS.stream().map(Metric::id).toList()));
             }
-            if (limits.stream().anyMatch(other -> other.point().equals(point))) {
-                throw new ResultsException("--slo names " + point + " twice");
+            if (limits.stream().anyMatch(other -> other.metric().equals(metric.get()))) {
+                throw new ResultsException("--slo names " + pair[0] + " twice");
             }
-            limits.add(new Limit(point, time("--slo " + text, text.substring(equals + 1), false)));
+            limits.add(new Limit(metric.get(), time("--slo " + text, pair[1], false)));
         }
         return limits;
     }

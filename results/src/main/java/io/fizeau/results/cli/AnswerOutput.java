@@ -18,6 +18,10 @@ final class AnswerOutput {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
+    boolean isText() {
+        return format == OutputFormat.TEXT;
+    }
+
     void print(final Answer answer, final boolean isShort) {
         final PrintWriter out = spec.commandLine().getOut();
         out.print(format.write(answer, isShort));

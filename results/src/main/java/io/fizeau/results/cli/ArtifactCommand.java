@@ -10,23 +10,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes the reference runs anew and everything that the docs show of them, and checks what the docs claim. */
+/** The maintainers' tool behind {@code results/reference/artifact}. It is not a command of {@code fizeau}. */
 @Command(
-        name = "artifact",
+        name = "results/reference/artifact",
         description =
-                "Makes the reference runs, figures and tables anew, and says of each claim in the docs whether it holds.",
+                "Repeats the reference runs, regenerates the charts and tables, and checks the claims in the docs.",
         footer = {
             "",
             "Exit status: 0 if all went well and no claim is broken, 1 if not, 2 for bad input.",
             "A run that fails leaves its predecessor in results/reference."
         },
         mixinStandardHelpOptions = true)
-final class ArtifactCommand implements Callable<Integer> {
+public final class ArtifactCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "PROFILE",
@@ -41,7 +42,7 @@ final class ArtifactCommand implements Callable<Integer> {
                     "just these runs of results/reference/plan.json, then tables, figures and claims; 'tables' for no run and the tables in the docs")
     private List<String> only = List.of();
 
-    @Option(names = "--check", description = "measure nothing: hold the claims against the runs that are there")
+    @Option(names = "--check", description = "only check the claims against the existing runs")
     private boolean isCheck;
 
     @Option(names = "--home", hidden = true, defaultValue = "${sys:fizeau.home:-.}")
@@ -49,6 +50,14 @@ final class ArtifactCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    private ArtifactCommand() {}
+
+    /** Runs the tool and exits with its {@link ExitStatus}. */
+    public static void main(final String[] arguments) {
+        System.exit(CommandErrors.install(new CommandLine(new ArtifactCommand()), failure -> false)
+                .execute(arguments));
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -64,6 +73,6 @@ final class ArtifactCommand implements Callable<Integer> {
                         profile,
                         only,
                         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-        return artifact.check() && isMade ? 0 : 1;
+        return artifact.check() && isMade ? ExitStatus.OK : ExitStatus.FAILED;
     }
 }

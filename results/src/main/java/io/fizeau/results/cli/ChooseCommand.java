@@ -1,15 +1,18 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.choose.Choice;
-import io.fizeau.results.choose.Choosing;
-import io.fizeau.results.choose.Choosing.Machines;
+import io.fizeau.results.choose.Chooser;
 import io.fizeau.results.choose.Requirements;
 import io.fizeau.results.choose.RequirementsParser;
 import io.fizeau.results.cli.RunsFolder.ManyRuns;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Network;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.store.Progress;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** Says which transports meet a user's needs, by what was measured. */
 @Command(
         name = "choose",
-        description = "Ranks the transports that meet your needs, by what was measured and by nothing else.",
+        description = "Ranks the measured transports by your requirements.",
         footer = {
             "",
             "Without RUN, the runs of this machine under --runs are read. Give --rate, --slo or both.",
@@ -34,7 +37,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class ChooseCommand implements Callable<Integer> {
+public final class ChooseCommand implements Callable<Integer> {
     private static final int NONE_MEETS = 1;
 
     @Mixin
@@ -43,50 +46,56 @@ final class ChooseCommand implements Callable<Integer> {
     @Option(
             names = "--rate",
             paramLabel = "RATE",
-            description = "messages a second, such as 100k; default: one at a time")
+            description = "messages per second, such as 100k; default: a closed loop")
     private String rate = "";
 
-    @Option(names = "--size", defaultValue = "", paramLabel = "BYTES", description = "of a message, such as 256")
+    @Option(names = "--size", defaultValue = "", paramLabel = "BYTES", description = "the message size, such as 256")
     private String size = "";
 
     @Option(
             names = "--rtt",
             paramLabel = "TIME",
-            description = "the round trip that the network adds, such as 2ms; default: none")
+            description = "the round-trip time of the link, such as 2ms; default: none")
     private String rtt = "";
 
     @Option(
             names = "--loss",
-            paramLabel = "SHARE",
-            description = "of the packets that the network loses each way, such as 1%%; default: none")
+            paramLabel = "FRACTION",
+            description = "the packet loss in each direction, such as 1%%; default: none")
     private String loss = "";
+
+    @Option(
+            names = "--hosts",
+            split = ",",
+            paramLabel = "HOST",
+            description = "use the runs between these hosts, whose network replaces --rtt and --loss")
+    private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--bandwidth",
             paramLabel = "RATE",
-            description = "what the network carries, such as 100mbit; default: no limit")
+            description = "the bandwidth of the link, such as 100mbit; default: no limit")
     private String bandwidth = "";
 
     @Option(
             names = "--data",
             paramLabel = "KIND",
             description =
-                    "what the messages contain, to see whether compression pays: text, ticks, or a number for data"
-                            + " that shrinks to that part")
+                    "what the messages contain, to see whether compression pays: text, ticks, or a compression ratio")
     private String data = "";
 
     @Option(
             names = "--slo",
             split = ",",
             paramLabel = "LIMIT",
-            description = "limits to the latency, such as p99=5ms or p50=100us,p99.9=10ms")
+            description = "limits for latency or CPU time, such as p99=5ms or p50=100us,server:cpu.norm=20us")
     private List<String> slo = new ArrayList<>();
 
     @Option(
             names = "--needs",
             split = ",",
             paramLabel = "GUARANTEE",
-            description = "what it has to promise, such as reliable,ordered,encrypted; 'fizeau list' has them all")
+            description = "the required guarantees, such as reliable,ordered,encrypted; 'fizeau list' has them all")
     private List<String> guarantees = new ArrayList<>();
 
     @Mixin
@@ -102,25 +111,23 @@ final class ChooseCommand implements Callable<Integer> {
     public Integer call() {
         final Requirements needs = RequirementsParser.over(
                 RequirementsParser.parse(rate, size, rtt, loss, slo, guarantees), bandwidth, data);
-        final Choice choice = read(new Choosing(needs), runs.locations());
+        final Choice choice = read(new Chooser(needs, hosts), runs.locations());
         final PrintWriter err = spec.commandLine().getErr();
         ProblemLines.problems(err, unreadable);
         ProblemLines.notices(err, notices);
-        if (choice.candidates().isEmpty()) {
-            throw new ResultsException(
-                    "no run was made on this machine or can be read, so nothing is known: measure with"
-                            + " './fizeau run', or name the runs");
+        if (choice.isEmpty()) {
+            throw new ResultsException("no usable run: measure with './fizeau run', or name the runs");
         }
         output.print(choice, true);
         // A run that was named and is missing may have been the answer.
         if (runs.areNamed() && !unreadable.isEmpty()) {
-            return ResultsCommand.BAD_INPUT;
+            return ExitStatus.BAD_INPUT;
         }
         return choice.isMet() ? 0 : NONE_MEETS;
     }
 
-    private Choice read(final Choosing choosing, final List<Path> locations) {
-        final Optional<String> here = runs.areNamed() ? Optional.empty() : Machines.here();
+    private Choice read(final Chooser chooser, final List<Path> locations) {
+        final Optional<String> here = runs.areNamed() ? Optional.empty() : localCpu();
         final Set<Object> seen = new HashSet<>();
         final Progress progress = ProblemLines.progress(spec.commandLine().getErr());
         final List<Path> others = new ArrayList<>();
@@ -132,11 +139,14 @@ final class ChooseCommand implements Callable<Integer> {
                     if (seen.contains(run.identity())) {
                         notices.add(run.location() + ": is a run that is here already; it counts once");
                     } else if (here.isPresent()
-                            && !Machines.text(run.manifest()).equals(here.get())) {
+                            && Network.of(run.manifest()).isLoopback()
+                            && !cpu(run.manifest()).equals(here.get())) {
                         others.add(run.location());
-                    } else if (!choosing.add(run)) {
-                        notices.add(run.location()
-                                + ": has no manifest, so nobody knows what its transports promise; left out");
+                    } else if (run.hasManifest()) {
+                        chooser.add(run);
+                    } else {
+                        notices.add(
+                                run.location() + ": skipped, because without a manifest the guarantees are unknown");
                     }
                     seen.add(run.identity());
                 },
@@ -145,8 +155,28 @@ final class ChooseCommand implements Callable<Integer> {
         if (!others.isEmpty()) {
             notices.add((others.size() == 1 ? "1 run was" : others.size() + " runs were")
                     + " made on another machine than this (" + here.orElse("")
-                    + ") and left out; name them to use them");
+                    + ") and skipped; name them to use them");
         }
-        return choosing.choice();
+        final Choice choice = chooser.choice();
+        notices.addAll(chooser.notices());
+        return choice;
+    }
+
+    /** Returns the CPU of this machine in the form of {@link #cpu}, or empty if the system does not report it. */
+    private static Optional<String> localCpu() {
+        try {
+            return Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
+                    .filter(line -> line.startsWith("model name") && line.indexOf(':') > 0)
+                    .map(line -> line.substring(line.indexOf(':') + 1).strip() + ", "
+                            + Runtime.getRuntime().availableProcessors() + " CPUs")
+                    .findFirst();
+        } catch (final IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String cpu(final Manifest manifest) {
+        return manifest.host().getOrDefault("cpuModel", "unknown") + ", "
+                + manifest.host().getOrDefault("availableProcessors", "?") + " CPUs";
     }
 }

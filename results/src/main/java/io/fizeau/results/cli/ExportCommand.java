@@ -2,38 +2,49 @@ package io.fizeau.results.cli;
 
 import io.fizeau.results.cli.RunsFolder.ManyRuns;
 import io.fizeau.results.document.Figures;
+import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunOutputs;
 import io.fizeau.results.store.CsvExport;
 import io.fizeau.results.store.CsvExport.ExportReport;
 import io.fizeau.results.store.ParquetStore;
 import io.fizeau.results.store.Progress;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Writes what many runs measured into tables. */
+/** Exports runs as tables, or one run as an archive. */
 @Command(
         name = "export",
-        description = "Writes what many runs measured into tables: CSV, or Parquet that 'fizeau query' reads.",
-        footer = {"", "Exit status: 0; 2 if the tables lack a run that could not be read."},
+        description = {
+            "Exports runs as Parquet tables for 'fizeau query', as CSV tables, or as a ZIP file.",
+            "--format zip packs one run (default: the latest) to keep or to send. Every command reads such a file. It"
+                    + " excludes the console log, the reports and the merged jmh.json."
+        },
+        footer = {"", "Exit status: 0; 2 if a run cannot be read, or if the ZIP file exists."},
         mixinStandardHelpOptions = true)
-final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand implements Callable<Integer> {
     @Mixin
     private ManyRuns runs = new ManyRuns();
 
     @Option(
             names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "${sys:fizeau.home:-.}/results/store",
-            description = "where the tables go (default: ${DEFAULT-VALUE})")
-    private Path out = Path.of("results", "store");
+            paramLabel = "PATH",
+            description = "the directory of the tables (default: results/store), or the ZIP file (default: next to"
+                    + " the run folder)")
+    private @Nullable Path out;
 
     @Option(
             names = "--format",
@@ -41,7 +52,7 @@ final class ExportCommand implements Callable<Integer> {
             description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
     private Format format = Format.PARQUET;
 
-    @Option(names = "--prune", description = "take runs out of the Parquet whose folder is gone; otherwise they stay")
+    @Option(names = "--prune", description = "remove runs from the Parquet tables if their folder no longer exists")
     private boolean isPruned;
 
     @Spec
@@ -49,39 +60,65 @@ final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final List<Path> locations = runs.locations();
-        RunOutputs.check(out, locations);
-        final Progress progress = ProblemLines.progress(spec.commandLine().getErr());
-        final ExportReport report = switch (format) {
-            case CSV -> CsvExport.write(locations, out, progress);
-            case PARQUET -> ParquetStore.update(locations, out, isPruned, progress);
-        };
-        return told(report, locations.size());
+        OptionRules.require(spec, format == Format.PARQUET, "--format parquet", "--prune");
+        return format == Format.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.locations());
     }
 
-    private int told(final ExportReport report, final int asked) {
+    private int pack(final Run run) {
+        if (run.files().isSingleFile()) {
+            throw new ResultsException(run.location() + ": is a single file and needs no packing");
+        }
+        // Normalising gives '.' the name of the folder.
+        final Path folder = run.location().toAbsolutePath().normalize();
+        final Path file = out == null ? folder.resolveSibling(folder.getFileName() + ".zip") : out;
+        RunOutputs.check(file, List.of(run.location()));
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new ResultsException(file + ": already exists; remove it, or name another file with --out");
+        }
+        try {
+            PackedRun.write(run.files(), file);
+            ProblemLines.print(
+                    spec.commandLine().getOut(),
+                    String.format(Locale.ROOT, "packed    %s (%.1f MB)", file, Files.size(file) / 1e6));
+        } catch (final IOException e) {
+            throw new ResultsException(
+                    file + ": cannot be written (" + e.getClass().getSimpleName() + "); --out names another file");
+        }
+        ProblemLines.problems(spec.commandLine().getErr(), run.problems());
+        return ExitStatus.OK;
+    }
+
+    private int writeTables(final List<Path> locations) {
+        final Path store = out == null ? Path.of(System.getProperty("fizeau.home", "."), "results", "store") : out;
+        RunOutputs.check(store, locations);
+        final Progress progress = ProblemLines.progress(spec.commandLine().getErr());
+        final ExportReport report = format == Format.CSV
+                ? CsvExport.write(locations, store, progress)
+                : ParquetStore.update(locations, store, isPruned, progress);
         final PrintWriter err = spec.commandLine().getErr();
         ProblemLines.problems(err, report.problems());
         ProblemLines.notices(err, report.notices());
         if (report.read() + report.unchanged() == 0) {
-            throw new ResultsException(out + ": nothing written, for none of " + asked + " could be read");
+            throw new ResultsException(store + ": nothing written, for none of " + locations.size() + " could be read");
         }
         ProblemLines.print(
                 spec.commandLine().getOut(),
-                out + ": " + Figures.counted(report.read(), "run") + " read"
+                store + ": " + Figures.counted(report.read(), "run") + " read"
                         + (report.unchanged() > 0 ? ", " + report.unchanged() + " unchanged" : "")
                         + (report.removed() > 0 ? ", " + report.removed() + " removed" : "")
                         + (report.problems().isEmpty()
                                 ? ""
-                                : ", " + report.problems().size() + " left out"));
-        return report.problems().isEmpty() ? 0 : ResultsCommand.BAD_INPUT;
+                                : ", " + report.problems().size() + " skipped"));
+        return report.problems().isEmpty() ? 0 : ExitStatus.BAD_INPUT;
     }
 
-    /** The forms of the tables. */
+    /** The output formats. */
     enum Format {
         /** For a notebook. */
         CSV,
         /** For 'fizeau query', and for whatever else reads Parquet: only what is new is read. */
-        PARQUET
+        PARQUET,
+        /** The files of one run in one archive. */
+        ZIP
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.cli.CompareCommand.Share;
+import io.fizeau.results.cli.ComparisonFlags.Fraction;
 import io.fizeau.results.cli.RunsFolder.ManyRuns;
 import io.fizeau.results.history.Histories;
 import io.fizeau.results.history.Histories.HistoryOptions;
@@ -20,21 +20,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Shows one measure over many runs, and where it changed. */
+/** Shows metrics over many runs, with their change points. */
 @Command(
         name = "history",
-        description = "Shows one measure over many runs in the order of time, and where it changed.",
+        description = "Shows metrics over many runs in chronological order, with their change points.",
         footer = {"", "Exit status: 0; 2 if a run is missing because it could not be used, or if nothing was found."},
         mixinStandardHelpOptions = true,
         sortOptions = false)
-final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand implements Callable<Integer> {
     @Mixin
     private ManyRuns runs = new ManyRuns();
 
     @Option(
             names = "--metric",
             paramLabel = "NAME",
-            description = "p50, p99, rate, client:alloc.norm, ...; default: what each row is about")
+            description = "p50, p99, rate, client:alloc.norm, ...; default: the primary metrics of each suite")
     private String metric = "";
 
     @Option(
@@ -57,9 +57,8 @@ final class HistoryCommand implements Callable<Integer> {
 
     @Option(
             names = "--level",
-            paramLabel = "SHARE",
-            description =
-                    "of so many series without a change, one is found in, 0.1%% to 20%%; default: ${DEFAULT-VALUE}")
+            paramLabel = "FRACTION",
+            description = "the significance level of the change-point test, 0.1%% to 20%%; default: ${DEFAULT-VALUE}")
     private String level = "5%";
 
     @Mixin
@@ -79,21 +78,21 @@ final class HistoryCommand implements Callable<Integer> {
         ProblemLines.problems(err, histories.problems());
         ProblemLines.notices(err, histories.notices());
         if (histories.rows().isEmpty()) {
-            return ResultsCommand.BAD_INPUT;
+            return ExitStatus.BAD_INPUT;
         }
         output.print(histories, true);
-        return histories.problems().isEmpty() ? 0 : ResultsCommand.BAD_INPUT;
+        return histories.problems().isEmpty() ? 0 : ExitStatus.BAD_INPUT;
     }
 
     private static double share(final String text) {
         double share = Double.NaN;
         try {
-            share = new Share().convert(text);
+            share = new Fraction().convert(text);
         } catch (final TypeConversionException ignored) {
             // The same line as for a number that is out of range.
         }
         if (!(share >= 0.001 && share <= 0.2)) {
-            throw new ResultsException("--level " + text + " is not allowed: it takes a share from 0.1% to 20%");
+            throw new ResultsException("--level " + text + " is not allowed: it takes a fraction from 0.1% to 20%");
         }
         return share;
     }

@@ -11,19 +11,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Asks the store in SQL. */
+/** Runs a SQL query on the Parquet tables. */
 @Command(
         name = "query",
-        description =
-                "Asks the runs that 'fizeau export' has gathered, in SQL: one SELECT over the views runs, rows, forks,"
-                        + " percentiles and edges.",
+        description = "Runs SQL on the tables of 'fizeau export': one SELECT over the views runs, variants, rows,"
+                + " findings, forks, percentiles and edges.",
         footer = {
             "",
             "fizeau query \"describe forks\" names the columns; docs/store.md says what they mean.",
             "Exit status: 0; 2 if there is no store, the SQL is wrong, or the query took too long."
         },
         mixinStandardHelpOptions = true)
-final class QueryCommand implements Callable<Integer> {
+public final class QueryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SQL", description = "one SELECT, in DuckDB's SQL")
     private String sql = "";
 

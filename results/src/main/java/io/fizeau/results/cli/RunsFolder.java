@@ -1,5 +1,6 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
@@ -51,6 +52,14 @@ final class RunsFolder {
 
         boolean areNamed() {
             return !chosen.isEmpty();
+        }
+
+        /** Reads the only named run, or the latest if none is named. */
+        Run readOne(final String option) {
+            if (chosen.size() > 1) {
+                throw new ResultsException(option + " takes one run, but " + chosen.size() + " were given");
+            }
+            return runs.read(chosen.isEmpty() ? RunChoice.LATEST : chosen.get(0));
         }
 
         List<Path> locations() {

@@ -1,26 +1,46 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.compare.ComparisonOptions;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.Answer;
+import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunFiles;
+import io.fizeau.results.run.RunParts;
 import io.fizeau.results.table.RowDetails;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepTable;
 import io.fizeau.results.validity.Validity;
-import io.fizeau.results.validity.ValidityRules;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Shows the final table of a run. */
+/** Prints the results of a run, or writes its report. */
 @Command(
         name = "show",
-        description = "Shows the final table of a run: a run folder, or a JMH JSON file of any project.",
-        footer = {"", "Exit status: 0; 2 for input that cannot be used; with --strict 3 if a row is invalid."},
-        mixinStandardHelpOptions = true)
-final class ShowCommand implements Callable<Integer> {
+        description = {
+            "Shows the results of a run, or of a JMH JSON file of any project.",
+            "For a run that was submitted to Slurm, it also shows the progress."
+        },
+        footer = {
+            "",
+            "Exit status: 0; 1 for a regression, or with --progress until all parts are complete; 2 for bad input or an"
+                    + " incomplete report; 3 if the gate is undecided, or with --strict if a row is invalid."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+public final class ShowCommand implements Callable<Integer> {
+    private static final String[] COMPARISON_OPTIONS = {"--baseline", "--metric", "--threshold", "--fail-on-regression"
+    };
+
     @Parameters(
             paramLabel = "RUN",
             arity = "0..1",
@@ -41,24 +61,114 @@ final class ShowCommand implements Callable<Integer> {
             names = "--why",
             paramLabel = "ROW",
             description =
-                    "each fork of a row, and all that is to be said about it: a transport, or a part of a benchmark's name")
+                    "print the forks and findings of a row; ROW is a variant, a transport or part of a benchmark name")
     private String why = "";
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "NAME",
+            description = "compare with this variant, transport or parameter value (default: the run's baseline)")
+    private String baseline = "";
+
+    @Mixin
+    private ComparisonFlags comparing = new ComparisonFlags();
 
     @Option(names = "--strict", description = "end with exit status 3 if any row is invalid")
     private boolean isStrict;
 
-    @Override
-    public Integer call() {
-        final Run read = runs.read(run);
-        return ResultsException.isolate(read.location(), () -> show(read));
+    @Option(names = "--progress", description = "print only the progress of a run that was submitted to Slurm")
+    private boolean isProgress;
+
+    @Option(names = "--svg", description = "write the report's comparison chart as an SVG file, and print its path")
+    private boolean isSvg;
+
+    @Mixin
+    private ReportOptions report = new ReportOptions();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    /** Returns the path of the selected run, which may not exist. */
+    public Path location() {
+        return runs.resolve(run);
     }
 
-    private int show(final Run read) {
+    @Override
+    public Integer call() {
+        checkOptions();
+        final ComparisonOptions options = comparing.options();
+        final RunFiles files = RunFiles.open(location());
+        if (isProgress) {
+            return showProgress(files);
+        }
+        if (RunParts.isSubmitted(files)) {
+            final RunParts parts = new RunParts(files);
+            final boolean isText = output.isText() && !isSvg && !report.isHtml();
+            if (isText && parts.begun() == 0 && parts.problems().isEmpty() && !isStrict && !comparing.isGated()) {
+                showProgress(files);
+                return ExitStatus.OK;
+            }
+            if (isText && !JobProgress.isComplete(parts)) {
+                JobProgress.print(parts, spec.commandLine().getOut());
+            }
+        }
+        final Run read = runs.read(run);
+        if (read.manifest().sweep().isPresent()) {
+            OptionRules.exclude(spec, "a sweep", COMPARISON_OPTIONS);
+        }
+        return ResultsException.isolate(read.location(), () -> {
+            final RunEvaluation evaluation = RunEvaluation.of(read, baseline, options);
+            return isSvg || report.isHtml() ? write(evaluation) : show(evaluation);
+        });
+    }
+
+    private void checkOptions() {
+        OptionRules.require(spec, isSvg || report.isHtml(), "--html or --svg", "--out", "--open");
+        if (isProgress) {
+            OptionRules.allowOnly(spec, "--progress");
+        } else if (isSvg || report.isHtml()) {
+            OptionRules.allowOnly(
+                    spec, isSvg ? "--svg" : "--html", "--out", "--open", "--baseline", "--metric", "--threshold");
+        } else if (!why.isEmpty()) {
+            OptionRules.exclude(spec, "--why", COMPARISON_OPTIONS);
+        }
+    }
+
+    private int showProgress(final RunFiles files) {
+        final RunParts parts = new RunParts(files);
+        final PrintWriter err = spec.commandLine().getErr();
+        ProblemLines.problems(err, files.warnings());
+        ProblemLines.problems(err, parts.problems());
+        JobProgress.print(parts, spec.commandLine().getOut());
+        if (!parts.problems().isEmpty()) {
+            return ExitStatus.BAD_INPUT;
+        }
+        return JobProgress.isComplete(parts) ? ExitStatus.OK : ExitStatus.FAILED;
+    }
+
+    private int write(final RunEvaluation evaluation) {
+        final Run read = evaluation.run();
+        if (isSvg) {
+            final String chart = RunReport.picture(evaluation);
+            if (chart.isEmpty()) {
+                throw new ResultsException("--svg draws a comparison, and " + read.location() + " has none");
+            }
+            report.write(chart, "comparison.svg", List.of(read.location()));
+            return ExitStatus.OK;
+        }
+        final List<String> problems = report.writeRun(evaluation);
+        ProblemLines.problems(spec.commandLine().getErr(), problems);
+        return problems.isEmpty() ? ExitStatus.OK : ExitStatus.BAD_INPUT;
+    }
+
+    private int show(final RunEvaluation evaluation) {
+        final Run read = evaluation.run();
         final Answer answer = !why.isEmpty()
                 ? RowDetails.of(read, why)
-                : read.manifest().sweep().isPresent() ? SweepTable.of(read) : RunTable.of(read);
+                : read.manifest().sweep().isPresent() ? SweepTable.of(read) : new RunTable(evaluation);
         output.print(answer, !isFull);
-        return isStrict && !isValid(read) ? ResultsCommand.INVALID : 0;
+        final int gateStatus = comparing.applyGate(evaluation::gate);
+        return gateStatus == ExitStatus.OK && isStrict && !isValid(read) ? ExitStatus.INVALID : gateStatus;
     }
 
     /** A sweep ends at rates that fail, so its rows are no matter here. */
@@ -66,8 +176,6 @@ final class ShowCommand implements Callable<Integer> {
         if (read.manifest().sweep().isPresent()) {
             return SweepTable.of(read).isValid();
         }
-        return read.rows().stream()
-                .allMatch(
-                        row -> Validity.of(read, row, ValidityRules.standard()).isValid());
+        return read.rows().stream().allMatch(row -> Validity.of(read, row).isValid());
     }
 }

@@ -1,4 +1,4 @@
-/** The command line of {@code results.jar}. */
+/** The commands that read runs, and the error handling and exit statuses of all commands. */
 @NullMarked
 package io.fizeau.results.cli;
 

@@ -1,11 +1,8 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.compare.Pairing.SessionRow;
 import io.fizeau.results.compare.RunComparison.Side;
-import io.fizeau.results.metric.Measure;
-import io.fizeau.results.metric.Measures;
-import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.JmhResult;
-import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -33,7 +30,7 @@ import java.util.stream.Stream;
  */
 final class RowMatching {
     private final boolean forced;
-    private final List<MatchedRow> rows = new ArrayList<>();
+    private final List<Pairing> rows = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     RowMatching(final Side base, final Side candidate, final boolean forced) {
@@ -50,7 +47,7 @@ final class RowMatching {
         match(byKey(base, conditions), byKey(candidate, conditions));
     }
 
-    List<MatchedRow> rows() {
+    List<Pairing> rows() {
         return List.copyOf(rows);
     }
 
@@ -69,7 +66,8 @@ final class RowMatching {
             for (final Row row : run.rows()) {
                 final RowKey named =
                         row.withConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
-                byKey.computeIfAbsent(named, key -> new ArrayList<>()).add(SessionRow.of(run, row));
+                byKey.computeIfAbsent(named, key -> new ArrayList<>())
+                        .add(new SessionRow(named, run, row, Validity.of(run, row)));
             }
         }
         return byKey;
@@ -124,15 +122,14 @@ final class RowMatching {
             final RowKey same = open.remove(identity.apply(key));
             rows.add(
                     same == null
-                            ? new MatchedRow(key, base.getOrDefault(key, List.of()), List.of(), "")
-                            : new MatchedRow(
+                            ? new Pairing(key, base.getOrDefault(key, List.of()), List.of(), "")
+                            : new Pairing(
                                     same,
                                     base.getOrDefault(key, List.of()),
                                     candidate.getOrDefault(same, List.of()),
                                     note));
         }
-        open.values()
-                .forEach(key -> rows.add(new MatchedRow(key, List.of(), candidate.getOrDefault(key, List.of()), "")));
+        open.values().forEach(key -> rows.add(new Pairing(key, List.of(), candidate.getOrDefault(key, List.of()), "")));
     }
 
     /** The parameters that have one value throughout the one side and another throughout the other. */
@@ -167,60 +164,5 @@ final class RowMatching {
         final Map<String, String> params = new HashMap<>(key.params());
         params.keySet().removeAll(names);
         return new RowKey(key.benchmark(), params);
-    }
-
-    /**
-     * A row with what the sessions of both sides measured for it.
-     *
-     * @param key the row; where a differing parameter was forced, that of the candidate.
-     * @param base of each session that has it; empty if none has.
-     * @param candidate the same of the candidate.
-     * @param note what a reader should know about the match, otherwise empty.
-     */
-    record MatchedRow(RowKey key, List<SessionRow> base, List<SessionRow> candidate, String note) {}
-
-    /**
-     * What one session measured for a row.
-     *
-     * @param run the session.
-     * @param row the row in it.
-     * @param reasons why the row is invalid there; empty if it is valid.
-     * @param measures by name.
-     */
-    record SessionRow(Run run, Row row, List<String> reasons, Map<String, Measure> measures) {
-        static SessionRow of(final Run run, final Row row) {
-            final Map<String, Measure> measures = new LinkedHashMap<>();
-            Measures.of(row).forEach(measure -> measures.put(measure.name(), measure));
-            return new SessionRow(run, row, Validity.of(run, row).reasons(), measures);
-        }
-
-        boolean isValid() {
-            return reasons.isEmpty();
-        }
-
-        /** The id of the interleaved pair of runs that this session is one side of; empty if it is none. */
-        String pairId() {
-            return run.manifest().interleaved().map(Manifest.Interleaved::id).orElse("");
-        }
-
-        /** The forks' numbers in the order run; NaN where one has none. */
-        double[] values(final String measure) {
-            final Measure found = measures.get(measure);
-            return found == null
-                    ? new double[0]
-                    : row.okForks().stream().mapToDouble(found::of).toArray();
-        }
-
-        /** The forks' numbers by the pair they belong to: the id of the interleaved runs and the round. */
-        Map<String, Double> byPair(final String measure) {
-            final Map<String, Double> values = new LinkedHashMap<>();
-            final Measure found = measures.get(measure);
-            if (found != null) {
-                for (final ForkResult fork : row.okForks()) {
-                    values.putIfAbsent(pairId() + ' ' + fork.entry().round(), found.of(fork));
-                }
-            }
-            return values;
-        }
     }
 }

@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Short names for rows: what all of them share is said once, and not in each. Immutable. */
 public final class RowNames {
     private static final String TRANSPORT = "transport";
     private static final String SIZE = "messageBytes";
+    private static final Pattern TOKEN_BOUNDARY = Pattern.compile("(?<=[^\\d.])(?=\\d)|(?<=[\\d.])(?=[^\\d.])");
+    private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
     private final Map<String, String> benchmarks;
     private final boolean isOneBenchmark;
@@ -89,6 +92,34 @@ public final class RowNames {
                 .filter(param -> !param.equals(TRANSPORT) && !param.equals(SIZE))
                 .forEach(param -> name.add(param + '=' + row.param(param)));
         return name.toString();
+    }
+
+    /** Returns the names of the parameters whose values are not the same in all maps, sorted. */
+    public static Set<String> differing(final List<Map<String, String>> params) {
+        final Set<String> names = new TreeSet<>();
+        params.forEach(each -> names.addAll(each.keySet()));
+        names.removeIf(name -> params.stream()
+                        .map(each -> each.getOrDefault(name, ""))
+                        .distinct()
+                        .count()
+                < 2);
+        return names;
+    }
+
+    /** Compares texts by the numbers in them, so that {@code 0.1%} sorts before {@code 1%} and {@code 20%}. */
+    static int compareNaturally(final String a, final String b) {
+        final String[] left = TOKEN_BOUNDARY.split(a, -1);
+        final String[] right = TOKEN_BOUNDARY.split(b, -1);
+        for (int i = 0; i < Math.min(left.length, right.length); i++) {
+            final int order = NUMBER.matcher(left[i]).matches()
+                            && NUMBER.matcher(right[i]).matches()
+                    ? Double.compare(Double.parseDouble(left[i]), Double.parseDouble(right[i]))
+                    : left[i].compareTo(right[i]);
+            if (order != 0) {
+                return order;
+            }
+        }
+        return Integer.compare(left.length, right.length);
     }
 
     private String name(final RowKey row) {

@@ -1,13 +1,13 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.compare.ComparedLine.ComparisonVerdict;
 import io.fizeau.results.document.Answer;
 import io.fizeau.results.document.Answer.Records;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.metric.Basis;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
-import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.Metric;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,41 +15,34 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Two sides beside each other.
+ * The comparison of two runs, or of several sessions per side.
  *
- * @param base what it is compared with.
- * @param candidate what is judged.
- * @param design how they were measured.
- * @param threshold the margin of equivalence, as a share.
- * @param family how many latencies and rates Holm's correction took together: all that may get a verdict.
- * @param others how many lines of other measures it took together.
- * @param lines one for each measure of each row, in the order in which the rows ran.
- * @param differences in what the manifests differ.
+ * @param comparisons one for each metric of each row, in the order in which the rows ran.
+ * @param differences between the manifests of the sides.
  * @param problems what could not be read or compared, one line each.
  */
 public record RunComparison(
         Side base,
         Side candidate,
         Design design,
-        double threshold,
-        int family,
-        int others,
-        List<ComparedLine> lines,
+        List<Comparison> comparisons,
         List<ManifestDifference> differences,
         List<String> problems)
         implements Answer {
-    private static final String CSV_HEADER = "run_base,run_candidate,benchmark,transport,message_bytes,rate,impair,"
-            + "params,metric,unit,better,base,base_low,base_high,candidate,candidate_low,candidate_high,ratio,"
-            + "ratio_low,ratio_high,p,p_holm,rank_p,cliffs_delta,detectable,n_base,n_candidate,design,verdict,"
-            + "reasons,benchmark_full,basis";
+    private static final String CSV_HEADER =
+            "run_base,run_candidate,benchmark,variant,transport,message_bytes,rate,impair,"
+                    + "params,metric,unit,better,basis,value,min,max,baseline_value,baseline_min,baseline_max,ratio,ratio_low,"
+                    + "ratio_high,confidence,pairs,p,p_holm,threshold,detectable,verdict,rank_p,cliffs_delta,n_base,n_candidate,design,"
+                    + "notes,benchmark_full";
 
-    /**
-     * {@return how many lines have a verdict}
-     *
-     * @param verdict any.
-     */
-    public long count(final ComparisonVerdict verdict) {
-        return lines.stream().filter(line -> line.verdict() == verdict).count();
+    /** Returns the regression gate. */
+    public Gate gate() {
+        final RowNames names = rowNames();
+        return Gate.of(comparisons, comparison -> names.of(comparison.row()), List.of());
+    }
+
+    RowNames rowNames() {
+        return new RowNames(comparisons.stream().map(Comparison::row).distinct().toList());
     }
 
     /** {@return the names of a side's run folders or files, separated by spaces} */
@@ -71,16 +64,14 @@ public record RunComparison(
     @Override
     public Fields data() {
         return new Fields()
-                .with("schema", "fizeau.comparison/1")
+                .with("schema", "fizeau.comparison/2")
                 .with("base", base.sessions().stream().map(Run::location).toList())
                 .with(
                         "candidate",
                         candidate.sessions().stream().map(Run::location).toList())
                 .with("design", design.name())
-                .with("threshold", threshold)
-                .with("family", family)
-                .with("others", others)
-                .with("lines", lines.stream().map(this::data).toList())
+                .with("gate", gate().outcome())
+                .with("records", records().records())
                 .with(
                         "differences",
                         differences.stream()
@@ -92,64 +83,35 @@ public record RunComparison(
                 .with("problems", problems);
     }
 
-    private Fields data(final ComparedLine line) {
-        final RatioEstimate ratio = line.ratio();
-        return new Fields()
-                .with("benchmark", line.row().benchmark())
-                .with("params", line.row().params())
-                .with(line.measure().fields())
-                .with("base", Fields.of(line.base()).with("samples", ratio.baseCount()))
-                .with("candidate", Fields.of(line.candidate()).with("samples", ratio.candidateCount()))
-                .with("ratio", ratio.ratio())
-                .with("low", ratio.low())
-                .with("high", ratio.high())
-                .with("p", pValue(line))
-                .with("pHolm", line.holmP())
-                .with("rankP", line.rankP())
-                .with("cliffsDelta", line.cliffsDelta())
-                .with("detectable", line.detectable())
-                .with("verdict", line.verdict().label())
-                .with("reasons", line.reasons());
-    }
-
-    /** Between two sessions, the test of the forks answers a question that nobody asked. */
-    private double pValue(final ComparedLine line) {
-        return design == Design.SESSION_CONFOUNDED ? Double.NaN : line.ratio().pValue();
-    }
-
     @Override
     public Records records() {
-        return new Records(CSV_HEADER, lines.stream().map(this::record).toList());
+        return new Records(CSV_HEADER, comparisons.stream().map(this::record).toList());
     }
 
-    private Fields record(final ComparedLine line) {
-        final RatioEstimate ratio = line.ratio();
-        return data(line)
-                .columns()
-                .with(line.row().columns())
+    private Fields record(final Comparison comparison) {
+        final Metric metric = comparison.metric();
+        return new Fields()
                 .with("run_base", names(base))
                 .with("run_candidate", names(candidate))
-                .with("base", line.base())
-                .with("base_low", line.base().min())
-                .with("base_high", line.base().max())
-                .with("candidate", line.candidate())
-                .with("candidate_low", line.candidate().min())
-                .with("candidate_high", line.candidate().max())
-                .with("ratio_low", ratio.low())
-                .with("ratio_high", ratio.high())
-                .with("n_base", ratio.baseCount())
-                .with("n_candidate", ratio.candidateCount())
-                .with("design", design.name());
-    }
-
-    /** How two sides were measured, which decides what the sample is. */
-    public enum Design {
-        /** In turn within one interleaved run: the fork is the sample, and forks of the same round are a pair. */
-        PAIRED,
-        /** In several sessions a side: the session is the sample. */
-        SESSIONS,
-        /** In one session a side, at different times: what differs may be the sessions, so there is no verdict. */
-        SESSION_CONFOUNDED
+                .with(comparison.row().columns())
+                .with("variant", comparison.row().variant())
+                .with("metric", metric.id())
+                .with("unit", metric.unit())
+                .with("better", metric.better().label())
+                .with("basis", Basis.of(metric.id()).label())
+                .with("value", comparison.value().value())
+                .with("min", comparison.value().forks().min())
+                .with("max", comparison.value().forks().max())
+                .with("baseline_value", comparison.baselineValue().value())
+                .with("baseline_min", comparison.baselineValue().forks().min())
+                .with("baseline_max", comparison.baselineValue().forks().max())
+                .with(comparison.columns())
+                .with("rank_p", comparison.ranks().pValue())
+                .with("cliffs_delta", comparison.ranks().cliffsDelta())
+                .with("n_base", comparison.ratio().baseCount())
+                .with("n_candidate", comparison.ratio().candidateCount())
+                .with("design", design.name())
+                .with("notes", comparison.notes());
     }
 
     /**

@@ -30,7 +30,7 @@ final class SameRuns {
                     final Path other = runs.get(i).location();
                     throw new ResultsException(other + ": is the same run"
                             + (one.equals(other) ? " given twice" : " as " + one)
-                            + "; to see what this machine calls a difference where there is none, use 'fizeau aa'");
+                            + "; 'fizeau run --against self' measures the false-positive rate");
                 }
             }
         }

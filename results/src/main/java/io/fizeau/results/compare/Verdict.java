@@ -1,60 +1,82 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.stats.PairedRatio;
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.Direction;
 
-/** What may be said about a transport beside its reference. */
+/** The result of comparing one metric of a row with its baseline, or the reason why there is none. */
 public enum Verdict {
-    /** It is the one that the others are compared with. */
-    REFERENCE("reference"),
-    /** Its round trips are shorter, and not merely by chance. */
-    FASTER("FASTER"),
-    /** Its round trips are longer, and not merely by chance. */
-    SLOWER("SLOWER"),
-    /** Whatever the true ratio is, it is so close to 1 that it does not matter: the whole interval lies within the margin. */
-    EQUIVALENT("EQUIVALENT"),
-    /** The data leave open whether there is a difference that matters. This is not equivalence. */
-    INCONCLUSIVE("INCONCLUSIVE"),
-    /** Too few rounds for a verdict of any kind, an uncertain percentile, or no valid reference. */
-    NO_VERDICT("no verdict"),
+    /** Significantly worse. */
+    WORSE("worse", "significant after Holm's correction"),
+    /** Significantly better. */
+    BETTER("better", "significant after Holm's correction"),
+    /** No difference that matters. */
+    EQUIVALENT("equivalent", "the confidence interval lies within the threshold"),
+    /** Neither a difference nor equivalence was shown. */
+    INCONCLUSIVE("inconclusive", "neither a significant difference nor equivalence"),
     /** The row is invalid. */
-    INVALID("INVALID");
+    INVALID("invalid", "the row is invalid"),
+    /** The baseline is invalid. */
+    INVALID_BASELINE("invalid baseline", "the baseline is invalid"),
+    /** Only the baseline has a value. */
+    MISSING("missing", "only the baseline has a value"),
+    /** The baseline has no value. */
+    NO_BASELINE("no baseline", "the baseline has no value"),
+    /** There are fewer than {@link #MIN_ROUNDS} rounds. */
+    TOO_FEW_ROUNDS("too few rounds", "a verdict needs " + Verdict.MIN_ROUNDS + " rounds"),
+    /** The percentile is uncertain on one side, or censored on both. */
+    UNCERTAIN("uncertain", "the percentile is uncertain"),
+    /** The sides were not interleaved, and a side has only one session. */
+    SESSION_CONFOUNDED("session-confounded", "the difference may be due to the sessions"),
+    /** There is no ratio, because a value is zero or neither side has one. */
+    NO_RATIO("no ratio", "a value is zero or absent"),
+    /** The metric has no better direction, or it is a maximum or a total. */
+    NOT_TESTED("not tested", "the metric is descriptive, a maximum or a total");
 
-    /** Fewer pairs than this get no verdict. */
-    public static final int MIN_PAIRS = 6;
-    /** The usual margin of equivalence. */
-    public static final double EQUIVALENCE_MARGIN = 0.03;
-    /** The level at which a difference counts, after Holm's correction. */
+    /** The minimum number of paired rounds, or of forks per side if they are not paired. */
+    public static final int MIN_ROUNDS = 4;
+
+    /** The minimum number of sessions per side if the sides were not interleaved. */
+    public static final int MIN_SESSIONS = 2;
+
+    /** The significance level after Holm's correction, unless the run was sequential. */
     public static final double SIGNIFICANCE = 0.05;
 
     private final String label;
+    private final String explanation;
 
-    Verdict(final String label) {
+    Verdict(final String label, final String explanation) {
         this.label = label;
+        this.explanation = explanation;
     }
 
-    /** {@return its name in tables and files} */
+    /** Returns the text of a table cell. */
     public String label() {
         return label;
     }
 
-    /**
-     * Decides for a metric of which less is better. Equivalence comes first: a difference may be certain and too small to
-     * matter.
-     *
-     * @param ratio candidate over reference.
-     * @param holmP the p-value after correction within its family.
-     * @param margin of equivalence, for example 0.03.
-     * @return never {@link #REFERENCE} nor {@link #INVALID}.
-     */
-    public static Verdict of(final PairedRatio ratio, final double holmP, final double margin) {
-        if (ratio.pairs() < MIN_PAIRS) {
-            return NO_VERDICT;
-        }
-        if (ratio.isWithin(margin)) {
+    /** Returns a clause for a legend or a sentence. */
+    public String explanation() {
+        return explanation;
+    }
+
+    /** Returns whether this is the result of a statistical test. */
+    public boolean isTested() {
+        return isDifference() || this == EQUIVALENT || this == INCONCLUSIVE;
+    }
+
+    /** Returns whether this is a significant difference. */
+    public boolean isDifference() {
+        return this == WORSE || this == BETTER;
+    }
+
+    /** Returns the result of the test. Equivalence has priority, because a significant difference may be negligible. */
+    static Verdict of(
+            final RatioEstimate ratio, final boolean isSignificant, final Direction better, final double threshold) {
+        if (ratio.isWithin(threshold)) {
             return EQUIVALENT;
         }
-        if (holmP < SIGNIFICANCE) {
-            return ratio.ratio() < 1 ? FASTER : SLOWER;
+        if (isSignificant) {
+            return (ratio.ratio() < 1) == (better == Direction.LESS) ? BETTER : WORSE;
         }
         return INCONCLUSIVE;
     }

@@ -64,7 +64,7 @@ public enum OutputFormat {
         String name = "";
         for (final Fact fact : facts) {
             // A command stays on one line, so that it can be copied.
-            final int most = fact.text().startsWith("./fizeau ") ? Integer.MAX_VALUE : width;
+            final int most = fact.text().matches("(printf .* && )?\\./fizeau .*") ? Integer.MAX_VALUE : width;
             out.addAll(wrapped(fact.name().equals(name) ? " " : fact.name(), fact.text(), most));
             name = fact.name();
         }

@@ -26,9 +26,10 @@ import java.util.function.IntConsumer;
  * @param notices what else a reader should know of the runs, one line each; nothing is missing for it.
  */
 public record Histories(List<History> rows, List<String> problems, List<String> notices) implements Answer {
-    private static final String CSV_HEADER = "benchmark,transport,message_bytes,rate,impair,params,metric,unit,"
-            + "better,run,label,started_at,commit,value,low,high,forks,uncertain,valid,reasons,machine_changes,"
-            + "change_p,change_before,change_after,change_ratio,change_machine,benchmark_full,basis";
+    private static final String CSV_HEADER =
+            "benchmark,variant,variant_definition,transport,message_bytes,rate,impair,network,params,metric,unit,"
+                    + "better,run,label,started_at,commit,value,low,high,forks,uncertain,valid,findings,reasons,warnings,machine_changes,"
+                    + "change_p,change_before,change_after,change_ratio,change_machine,benchmark_full,basis";
 
     /**
      * {@return the histories of the rows of these runs} A run that is there twice counts once. What cannot be read is a problem and no end.
@@ -61,6 +62,7 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
         return new Fields()
                 .with("benchmark", history.row().benchmark())
                 .with("params", history.row().params())
+                .with(fields(history.scenario()))
                 .with(history.measure().fields())
                 .with("points", history.points().stream().map(Histories::data).toList())
                 .with(
@@ -68,7 +70,14 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
                         history.changes().stream()
                                 .map(change -> data(history, change))
                                 .toList())
-                .with("remarks", history.remarks());
+                .with("notes", history.remarks());
+    }
+
+    private static Fields fields(final History.Scenario scenario) {
+        return new Fields()
+                .with("variant", scenario.row().variant())
+                .with("variantDefinition", scenario.variantDefinition())
+                .with("network", scenario.network());
     }
 
     private static Fields data(final HistoryPoint point) {
@@ -77,13 +86,12 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
                 .with("label", point.label())
                 .with("startedAt", point.startedAt())
                 .with("commit", point.commit())
-                .with("median", point.value().median())
-                .with("min", point.value().min())
-                .with("max", point.value().max())
-                .with("forks", point.value().count())
-                .with("uncertain", point.value().uncertain())
-                .with("valid", point.validity().isValid())
-                .with("reasons", point.validity().reasons())
+                .with("value", point.value().value())
+                .with("min", point.value().forks().min())
+                .with("max", point.value().forks().max())
+                .with("forks", point.value().forks().count())
+                .with("uncertain", point.value().forks().uncertain())
+                .with(point.validity().fields())
                 .with("machineChanges", point.machineChanges());
     }
 
@@ -114,12 +122,13 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
         final HistoryPoint point = history.points().get(index);
         final Fields fields = data(point)
                 .columns()
+                .with(point.validity().columns())
                 .with(history.row().columns())
+                .with(fields(history.scenario()).columns())
                 .with("params", history.row().paramText())
                 .with(history.measure().fields())
-                .with("value", point.value())
-                .with("low", point.value().min())
-                .with("high", point.value().max());
+                .with("low", point.value().forks().min())
+                .with("high", point.value().forks().max());
         history.changes().stream()
                 .filter(change -> change.point() == index)
                 .findFirst()
@@ -134,7 +143,7 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
     /**
      * Which rows of which runs, and which of their measures. What is empty leaves the choice open.
      *
-     * @param metric name of a measure; empty for each row's headline.
+     * @param metric the id of a metric; empty for the primary metrics of each row's suite.
      * @param benchmark part of {@code Class.method}, in any case.
      * @param transport a spec string, or a transport's name, which stands for all its specs.
      * @param params values that parameters of the row have.
@@ -151,7 +160,7 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
         /**
          * {@return this measure of all rows of all runs}
          *
-         * @param metric name of a measure; empty for each row's headline.
+         * @param metric the id of a metric; empty for the primary metrics of each row's suite.
          */
         public static HistoryOptions of(final String metric) {
             return new HistoryOptions(metric, "", "", Map.of(), "", ChangeSettings.STANDARD);

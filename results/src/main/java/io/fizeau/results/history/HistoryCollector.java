@@ -4,25 +4,29 @@ import io.fizeau.results.document.Figures;
 import io.fizeau.results.history.Histories.HistoryOptions;
 import io.fizeau.results.history.History.ChangePoint;
 import io.fizeau.results.history.History.HistoryPoint;
-import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.history.History.Scenario;
 import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.Measures;
-import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.stats.EDivisive;
 import io.fizeau.results.stats.EDivisive.Change;
 import io.fizeau.results.stats.EDivisive.ChangeSettings;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,12 +50,12 @@ final class HistoryCollector {
     private final Set<Object> seen = new HashSet<>();
     private final Set<String> others = new TreeSet<>();
     private final Set<String> otherMeasures = new LinkedHashSet<>();
-    private final Map<RowKey, List<String>> without = new LinkedHashMap<>();
-    private final Map<RowKey, Measure> firstMetrics = new HashMap<>();
+    private final Map<Scenario, List<String>> without = new LinkedHashMap<>();
+    private final Map<Scenario, List<String>> firstMetrics = new HashMap<>();
     private int order;
 
     /** Each metric and unit of a row has its own series, so that the first run cannot displace the others. */
-    private record SeriesKey(RowKey row, String metric, String unit) {}
+    private record SeriesKey(Scenario scenario, String metric, String unit) {}
 
     /**
      * @param names of the runs by their locations.
@@ -75,59 +79,93 @@ final class HistoryCollector {
             return;
         }
         // Evaluated before any state changes, so that a run that fails contributes nothing.
-        final Map<RowKey, HistoryPoint> points = new HashMap<>();
-        run.rows().stream()
-                .filter(row -> options.isMeant(row.key()))
-                .forEach(row -> measure(row).ifPresent(measure -> points.put(row.key(), point(run, row, measure))));
-        seen.add(run.identity());
-        run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
-        final int place = order++;
+        final Map<RowKey, List<Measure>> measures = new HashMap<>();
+        final Map<RowKey, List<HistoryPoint>> points = new HashMap<>();
         for (final Row row : run.rows()) {
             if (options.isMeant(row.key())) {
-                measure(row)
-                        .ifPresentOrElse(
-                                measure -> add(run, row, measure, place, Objects.requireNonNull(points.get(row.key()))),
-                                () -> miss(run, row));
-            } else {
+                final List<Measure> ofRow = measures(row);
+                measures.put(row.key(), ofRow);
+                points.put(row.key(), points(run, row, ofRow));
+            }
+        }
+        seen.add(run.identity());
+        run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
+        order++;
+        for (final Row row : run.rows()) {
+            final List<Measure> ofRow = measures.get(row.key());
+            if (ofRow == null) {
                 others.add(row.key().simpleName() + ' ' + row.key().transport());
+            } else if (ofRow.isEmpty()) {
+                miss(run, row);
+            } else {
+                add(run, row.key(), ofRow, Objects.requireNonNull(points.get(row.key())));
             }
         }
     }
 
     private void miss(final Run run, final Row row) {
-        without.computeIfAbsent(row.key(), key -> new ArrayList<>()).add(run.name());
+        without.computeIfAbsent(Scenario.of(run, row.key()), key -> new ArrayList<>())
+                .add(run.name());
         if (series.isEmpty()) {
             Measures.of(row).forEach(measure -> otherMeasures.add(measure.name()));
         }
     }
 
-    private Optional<Measure> measure(final Row row) {
-        return options.metric().isEmpty() ? Measures.headline(row) : Measures.find(row, options.metric());
-    }
-
-    private void add(final Run run, final Row row, final Measure measure, final int place, final HistoryPoint point) {
-        final Measure first = firstMetrics.computeIfAbsent(row.key(), key -> measure);
-        if (!first.unit().equals(measure.unit()) || !first.name().equals(measure.name())) {
-            problems.add(run.location() + ": " + row.key() + " has " + measure.name() + " in " + measure.unit()
-                    + " where another run has " + first.name() + " in " + first.unit() + "; they are shown separately");
+    /** Without a suite, only JMH's own result is primary. */
+    private List<Measure> measures(final Row row) {
+        if (!options.metric().isEmpty()) {
+            return Measures.find(row, options.metric()).stream().toList();
         }
-        series.computeIfAbsent(
-                        new SeriesKey(row.key(), measure.name(), measure.unit()), key -> new Series(row.key(), measure))
-                .add(place, Series.Machine.of(run.manifest()), point);
+        return row.suite().isPresent()
+                ? Measures.primary(row)
+                : Measures.headline(row).stream().toList();
     }
 
-    private HistoryPoint point(final Run run, final Row row, final Measure measure) {
+    private void add(final Run run, final RowKey row, final List<Measure> measures, final List<HistoryPoint> points) {
+        final Scenario scenario = Scenario.of(run, row);
+        final List<String> metrics = measures.stream()
+                .map(measure -> measure.name() + " in " + measure.unit())
+                .toList();
+        final List<String> first = firstMetrics.computeIfAbsent(scenario, key -> metrics);
+        if (Collections.disjoint(first, metrics)) {
+            problems.add(run.location() + ": " + row + " has " + metrics.get(0) + " where another run has "
+                    + first.get(0) + "; they are shown separately");
+        }
+        final Series.Machine machine = Series.Machine.of(
+                run.manifest(),
+                variant(run, row).map(Variant::jvm).orElse(run.manifest().jvm()),
+                run.rows().stream()
+                        .filter(each -> each.key().equals(row))
+                        .flatMap(each -> each.okForks().stream())
+                        .anyMatch(Slices::isSliced));
+        for (int i = 0; i < measures.size(); i++) {
+            final Measure measure = measures.get(i);
+            series.computeIfAbsent(
+                            new SeriesKey(scenario, measure.name(), measure.unit()),
+                            key -> new Series(scenario, measure))
+                    .add(order, machine, points.get(i));
+        }
+    }
+
+    private List<HistoryPoint> points(final Run run, final Row row, final List<Measure> measures) {
         final Manifest manifest = run.manifest();
-        return new HistoryPoint(
-                names.getOrDefault(run.location(), ""),
-                manifest.startedAt(),
-                manifest.label(),
-                manifest.build().getOrDefault("gitCommit", "")
-                        + (manifest.build().getOrDefault("gitDirty", "").equals("true") ? "-dirty" : ""),
-                ForkMetrics.over(row, measure.ofFork()),
-                Validity.of(run, row),
-                WarmUpMetrics.warning(row.okForks()),
-                List.of());
+        final Map<String, String> build =
+                variant(run, row.key()).map(Variant::build).orElse(manifest.build());
+        final Validity validity = Validity.of(run, row);
+        return measures.stream()
+                .map(measure -> new HistoryPoint(
+                        names.getOrDefault(run.location(), ""),
+                        manifest.startedAt(),
+                        manifest.label(),
+                        Manifest.commit(build),
+                        MetricValue.of(measure, row.okForks()),
+                        validity,
+                        List.of()))
+                .toList();
+    }
+
+    private static Optional<Variant> variant(final Run run, final RowKey row) {
+        return run.manifest().comparison().variant(row.variant());
     }
 
     Histories histories() {
@@ -137,8 +175,8 @@ final class HistoryCollector {
         if (rows.isEmpty()) {
             sayWhyThereIsNone();
         }
-        series.forEach((key, joined) -> without.getOrDefault(key.row(), List.of())
-                .forEach(run -> notices.add(run + ": no fork of " + key.row() + " has " + joined.measure.name()
+        series.forEach((key, joined) -> without.getOrDefault(key.scenario(), List.of())
+                .forEach(run -> notices.add(run + ": no fork of " + key.scenario() + " has " + joined.measure.name()
                         + "; the run is missing in its history")));
         return new Histories(
                 rows,
@@ -149,7 +187,7 @@ final class HistoryCollector {
     private void sayWhyThereIsNone() {
         if (!otherMeasures.isEmpty()) {
             problems.add(
-                    "no row has a measure " + options.metric() + "; there are: " + String.join(", ", otherMeasures));
+                    "no row has a metric " + options.metric() + "; there are: " + String.join(", ", otherMeasures));
         } else if (!others.isEmpty()) {
             problems.add("no row is meant by the options; there are: " + String.join(", ", others));
         } else if (problems.isEmpty()) {
@@ -163,12 +201,12 @@ final class HistoryCollector {
         /** The place of a change is told to within about so many runs; a change of the machine this near may be the cause. */
         static final int NEAR = 2;
 
-        private final RowKey row;
+        private final Scenario scenario;
         private final Measure measure;
         private final List<Entry> entries = new ArrayList<>();
 
-        Series(final RowKey row, final Measure measure) {
-            this.row = row;
+        Series(final Scenario scenario, final Measure measure) {
+            this.scenario = scenario;
             this.measure = measure;
         }
 
@@ -202,23 +240,18 @@ final class HistoryCollector {
             final int[] counting = IntStream.range(0, points.size())
                     .filter(i -> points.get(i).counts())
                     .toArray();
-            final List<String> remarks = new ArrayList<>();
-            if (points.stream().anyMatch(point -> point.value().isMedianUncertain())) {
-                remarks.add("runs with an uncertain value (~) do not count as valid runs");
-            }
-            if (points.stream().anyMatch(point -> point.warmUpWarning().isPresent())) {
-                remarks.add("warm-up had not settled in some runs");
-            }
+            final List<String> remarks = warnings(points);
             final int first = Math.max(0, counting.length - EDivisive.MOST_VALUES);
             if (first > 0) {
-                remarks.add("changes are looked for among the last " + EDivisive.MOST_VALUES + " of " + counting.length
+                remarks.add("change-point detection uses the last " + EDivisive.MOST_VALUES + " of " + counting.length
                         + " valid runs");
             }
-            if (counting.length < 2 * settings.minSegment()) {
-                remarks.add("no change is looked for below " + 2 * settings.minSegment() + " valid runs");
+            final boolean isSearched = counting.length >= 2 * settings.minSegment();
+            if (!isSearched) {
+                remarks.add("change-point detection needs " + 2 * settings.minSegment() + " valid runs");
             }
             final double[] values = IntStream.range(first, counting.length)
-                    .mapToDouble(i -> points.get(counting[i]).value().median())
+                    .mapToDouble(i -> points.get(counting[i]).value().value())
                     .toArray();
             final double[] controlNs = IntStream.range(first, counting.length)
                     .mapToDouble(i -> floorsNs[counting[i]])
@@ -245,7 +278,27 @@ final class HistoryCollector {
                         median(values, at, to),
                         machine));
             }
-            return new History(row, measure, points, changes, remarks);
+            return new History(scenario, measure, points, isSearched, changes, remarks);
+        }
+
+        private List<String> warnings(final List<HistoryPoint> points) {
+            final List<String> warnings = new ArrayList<>();
+            if (points.stream().anyMatch(point -> point.value().isUncertain())) {
+                warnings.add("runs with an uncertain value (~) do not count as valid runs");
+            }
+            if (points.stream().anyMatch(point -> point.validity().has(FindingKind.WARM_UP_UNSETTLED))) {
+                warnings.add("warm-up had not settled in some runs");
+            }
+            final List<String> jdks = entries.stream()
+                    .map(entry -> entry.machine.facts().getOrDefault("jdk", ""))
+                    .filter(Machine::isKnown)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (jdks.size() > 1) {
+                warnings.add("the runs use different JDKs: " + String.join(", ", jdks));
+            }
+            return warnings;
         }
 
         private static double median(final double[] values, final int from, final int to) {
@@ -284,25 +337,25 @@ final class HistoryCollector {
                         point.commit(),
                         point.value(),
                         point.validity(),
-                        point.warmUpWarning(),
                         machine.changesSince(before));
             }
         }
 
         /**
-         * What has to be the same for two runs to be of one series.
+         * The properties of the machine that may explain a change within a series.
          *
-         * @param facts by name: processor, how many of them, kernel, JDK, topology; what the manifest does not say is empty.
+         * @param facts by name: CPU model and count, kernel, JDK, garbage collector, time slicing; empty if unknown.
          * @param floorNs a round trip over a Unix socket, the mean of those before and after the run; NaN if unknown.
          */
         record Machine(Map<String, String> facts, double floorNs) {
-            static Machine of(final Manifest manifest) {
+            static Machine of(final Manifest manifest, final Map<String, String> jvm, final boolean isSliced) {
                 final Map<String, String> facts = new LinkedHashMap<>();
                 facts.put("cpu", manifest.host().getOrDefault("cpuModel", ""));
-                facts.put("processors", manifest.host().getOrDefault("availableProcessors", ""));
+                facts.put("CPUs", manifest.host().getOrDefault("availableProcessors", ""));
                 facts.put("kernel", kernel(manifest.host().getOrDefault("kernel", "")));
-                facts.put("jdk", manifest.jvm().getOrDefault("javaVersion", ""));
-                facts.put("topology", manifest.topology());
+                facts.put("jdk", jvm.getOrDefault("javaVersion", ""));
+                facts.put("collector", jvm.getOrDefault("collector", ""));
+                facts.put("method", isSliced ? "time-sliced" : "unsliced");
                 final Manifest.Probes probes = manifest.probes();
                 return new Machine(facts, (probes.unixSocketRttNsBefore() + probes.unixSocketRttNsAfter()) / 2);
             }

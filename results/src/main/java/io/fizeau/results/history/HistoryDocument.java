@@ -2,6 +2,7 @@ package io.fizeau.results.history;
 
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Document.Fact;
+import io.fizeau.results.document.Document.Footnotes;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.Grid.Column;
@@ -9,9 +10,12 @@ import io.fizeau.results.history.History.ChangePoint;
 import io.fizeau.results.history.History.HistoryPoint;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.Measure;
-import io.fizeau.results.metric.Measure.Direction;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Direction;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -22,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a person reads of histories: of one row its runs, of several rows a line each. Stateless. */
 final class HistoryDocument {
@@ -35,17 +40,35 @@ final class HistoryDocument {
 
     static Document of(final Histories histories, final boolean isShort) {
         final int most = isShort ? MOST_LINES : Integer.MAX_VALUE;
-        return histories.rows().size() == 1 ? one(histories.rows().get(0), most) : several(histories.rows(), most);
+        if (histories.rows().stream().map(History::scenario).distinct().count() != 1) {
+            return several(histories.rows(), most);
+        }
+        final List<Document> documents =
+                histories.rows().stream().map(history -> one(history, most)).toList();
+        if (documents.size() == 1) {
+            return documents.get(0);
+        }
+        return new Document(
+                Document.WIDE,
+                "history of " + histories.rows().get(0).scenario(),
+                documents.get(0).facts(),
+                documents.stream()
+                        .map(document ->
+                                new Document.Table("", document.tables().get(0).grid(), document.remarks()))
+                        .toList(),
+                List.of(),
+                List.of());
     }
 
-    private static Document document(final String title, final Grid grid, final List<String> remarks) {
+    private static Document document(
+            final String title, final Grid grid, final List<String> footnotes, final List<String> remarks) {
         return new Document(
                 Document.WIDE,
                 title,
                 List.of(new Fact("basis", Basis.LEGEND)),
                 List.of(new Document.Table(grid)),
-                List.of(),
-                Fact.of("remarks", remarks).toList());
+                footnotes,
+                Fact.of("notes", remarks).toList());
     }
 
     private static Document one(final History history, final int most) {
@@ -72,14 +95,10 @@ final class HistoryDocument {
                     time(point.startedAt()),
                     point.run(),
                     shortened(point.commit(), COMMIT_LENGTH),
-                    value(point.value(), measure),
-                    range(point.value(), measure),
-                    Integer.toString(point.value().count()),
-                    point.validity().isValid()
-                            ? point.warmUpWarning()
-                                    .map(warning -> "yes, but " + warning)
-                                    .orElse("yes")
-                            : "NO: " + point.validity().reasons().get(0)));
+                    point.value().text(),
+                    point.value().rangeText(),
+                    Integer.toString(point.value().forks().count()),
+                    validity(point.validity())));
         }
         if (hidden > 0) {
             lines.add(hidden + " earlier runs are not shown; --format csv has all");
@@ -88,9 +107,11 @@ final class HistoryDocument {
                     .forEach(change ->
                             lines.add(history.points().get(change.point()).run() + ": " + said(change, measure)));
         }
-        lines.add(verdict(history));
+        if (history.isSearched()) {
+            lines.add(verdict(history));
+        }
         lines.addAll(history.remarks());
-        return document(measure.name() + " of " + history.row(), grid, lines);
+        return document(measure.name() + " of " + history.scenario(), grid, List.of(), lines);
     }
 
     private static Document several(final List<History> histories, final int most) {
@@ -99,11 +120,12 @@ final class HistoryDocument {
                 ShortNames.ofBenchmarks(histories.stream().map(History::row).toList());
         final Grid grid = new Grid(
                 Column.left("row"),
-                Column.left("measure"),
+                Column.left("metric"),
                 Column.right("runs"),
                 Column.right("first"),
                 Column.right("last"),
                 Column.left("changes"));
+        final Footnotes footnotes = new Footnotes();
         final List<History> ordered = histories.stream()
                 .sorted(Comparator.comparing(
                                 (History history) -> history.changes().isEmpty())
@@ -114,18 +136,20 @@ final class HistoryDocument {
             final List<HistoryPoint> valid =
                     history.points().stream().filter(HistoryPoint::counts).toList();
             grid.add(List.of(
-                    title(history, benchmarks, names),
+                    title(history, benchmarks, names)
+                            + footnotes.marks(Stream.of(history.scenario().variantDefinition())
+                                    .filter(text -> !text.isEmpty())),
                     measure.name(),
                     valid.size() + "/" + history.points().size(),
-                    valid.isEmpty() ? Figures.NONE : value(valid.get(0).value(), measure),
+                    valid.isEmpty() ? Figures.NONE : valid.get(0).value().text(),
                     valid.isEmpty()
                             ? Figures.NONE
-                            : value(valid.get(valid.size() - 1).value(), measure),
+                            : valid.get(valid.size() - 1).value().text(),
                     brief(history)));
         }
         final List<String> lines = new ArrayList<>();
         if (ordered.size() > most) {
-            lines.add((ordered.size() - MOST_LINES) + " more rows are not shown; --format csv has all");
+            lines.add((ordered.size() - MOST_LINES) + " more series are not shown; --format csv has all");
         }
         lines.add(
                 "runs: valid of all; first, last: of the valid ones. Name one row, by --benchmark, --transport or --param,"
@@ -133,8 +157,17 @@ final class HistoryDocument {
         histories.stream()
                 .flatMap(history -> history.remarks().stream())
                 .collect(Collectors.groupingBy(remark -> remark, TreeMap::new, Collectors.counting()))
-                .forEach((remark, rows) -> lines.add("in " + rows + " of " + histories.size() + " rows: " + remark));
-        return document("history of " + histories.size() + " rows", grid, lines);
+                .forEach((remark, rows) -> lines.add("in " + rows + " of " + histories.size() + " series: " + remark));
+        return document("history of " + histories.size() + " series", grid, footnotes.lines(), lines);
+    }
+
+    private static String validity(final Validity validity) {
+        return validity.firstReason()
+                .map(finding -> "NO: " + finding.text())
+                .orElse(
+                        validity.has(FindingKind.WARM_UP_UNSETTLED)
+                                ? "yes, but " + FindingKind.WARM_UP_UNSETTLED.label()
+                                : "yes");
     }
 
     private static String verdict(final History history) {
@@ -148,7 +181,7 @@ final class HistoryDocument {
 
     private static String brief(final History history) {
         if (history.changes().isEmpty()) {
-            return "none";
+            return history.isSearched() ? "none" : "not tested";
         }
         final ChangePoint last = history.changes().get(history.changes().size() - 1);
         return (history.changes().size() == 1 ? "" : history.changes().size() + ", the last ")
@@ -178,40 +211,27 @@ final class HistoryDocument {
         return Double.isFinite(ratio) ? String.format(Locale.ROOT, "%+.1f %%", (ratio - 1) * 100) : "";
     }
 
-    private static String value(final Summary forks, final Measure measure) {
-        return Figures.uncertain(forks) + value(forks.median(), measure);
-    }
-
     private static String value(final double value, final Measure measure) {
-        return switch (measure.unit()) {
-            case "ns" -> Figures.duration(value);
-            case "1/s" -> Figures.count(value) + "/s";
-            default -> Figures.significant(value) + (Double.isFinite(value) ? ' ' + measure.unit() : "");
-        };
-    }
-
-    private static String range(final Summary value, final Measure measure) {
-        return switch (measure.unit()) {
-            case "ns" -> Figures.durationRange(value);
-            case "1/s" -> Figures.countRange(value);
-            default ->
-                value.count() < 2 ? "" : Figures.significant(value.min()) + '-' + Figures.significant(value.max());
-        };
+        return new MetricValue(measure.metric(), value, Summary.of(value), false).text();
     }
 
     /** The benchmark, its transport and size, and what else tells it from the other rows. */
     private static String title(final History history, final Map<String, String> benchmarks, final Set<String> names) {
-        final Set<String> shown = new LinkedHashSet<>(List.of("transport", "messageBytes"));
+        final Set<String> shown = new LinkedHashSet<>(List.of("variant", "transport", "messageBytes", "impair"));
         shown.addAll(names);
         return benchmarks.getOrDefault(history.row().benchmark(), history.row().simpleName())
                 + shown.stream()
                         .filter(name -> !history.row().param(name).isEmpty())
                         .map(name -> switch (name) {
-                            case "transport" -> ' ' + history.row().param(name);
+                            case "variant", "transport", "impair" ->
+                                ' ' + history.row().param(name);
                             case "messageBytes" -> ' ' + history.row().param(name) + " B";
                             default -> ' ' + name + '=' + history.row().param(name);
                         })
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining())
+                + (history.scenario().network().isLoopback()
+                        ? ""
+                        : " on " + history.scenario().network());
     }
 
     /** Parameters that rows of one benchmark do not agree on. */

@@ -3,9 +3,12 @@ package io.fizeau.results.metric;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Aggregation;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A stall-corrected percentile: a point value if its two bounds agree, otherwise a range. Immutable.
@@ -46,26 +49,39 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     }
 
     /**
-     * Returns the value that tables show: the median of each bound over the forks, combined by
+     * Returns the median of each bound over the forks, combined by
      * {@link #of(double, double, double, double)}. It is empty unless every fork that reached its rate has both bounds.
      *
      * @param point a percentile such as {@code p99}.
      */
     public static Optional<CorrectedLatency> of(final Row row, final String point) {
+        return aggregate(row, point, Aggregation.MEDIAN);
+    }
+
+    /** Like {@link #of(Row, String)}, with the geometric means that the tables of a run and its ratios use. */
+    public static Optional<CorrectedLatency> ofGeometricMeans(final Row row, final String point) {
+        return aggregate(row, point, Aggregation.GEOMETRIC_MEAN);
+    }
+
+    private static Optional<CorrectedLatency> aggregate(
+            final Row row, final String point, final Aggregation aggregation) {
+        final Metric metric = Metrics.percentile(point).withAggregation(aggregation);
         final List<ForkResult> forks =
                 row.okForks().stream().filter(OpenLoopMetrics::isRateReached).toList();
-        final Summary low = ForkMetrics.over(forks, lowerBound(point));
-        final Summary high = ForkMetrics.over(forks, upperBound(row, point));
-        if (forks.isEmpty() || low.count() < forks.size() || high.count() < forks.size()) {
+        final Function<ForkMetric, MetricValue> over = ofFork -> MetricValue.of(new Measure(metric, ofFork), forks);
+        final MetricValue low = over.apply(lowerBound(point));
+        final MetricValue high = over.apply(upperBound(row, point));
+        if (forks.isEmpty()
+                || low.forks().count() < forks.size()
+                || high.forks().count() < forks.size()) {
             return Optional.empty();
         }
         final CorrectedLatency value = of(
-                low.median(),
-                high.median(),
-                ForkMetrics.over(forks, Percentile.of(row, point)).median(),
-                ForkMetrics.over(forks, lowerBound("p50")).median());
-        return Optional.of(
-                new CorrectedLatency(value.lowNs, value.highNs, low.isMedianUncertain() || high.isMedianUncertain()));
+                low.value(),
+                high.value(),
+                over.apply(Percentile.of(row, point)).value(),
+                over.apply(lowerBound("p50")).value());
+        return Optional.of(new CorrectedLatency(value.lowNs, value.highNs, low.isUncertain() || high.isUncertain()));
     }
 
     /**
@@ -75,18 +91,8 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     static Optional<ForkMetric> comparable(final Row row, final String point) {
         return of(row, point)
                 .filter(value -> value.isPoint() && !value.isUncertain)
-                .filter(value -> Math.abs(meanLog(row, upperBound(row, point)) - meanLog(row, lowerBound(point)))
-                        <= Math.log(MAX_POINT_RATIO))
+                .flatMap(value -> ofGeometricMeans(row, point).filter(CorrectedLatency::isPoint))
                 .map(value -> upperBound(row, point));
-    }
-
-    private static double meanLog(final Row row, final ForkMetric metric) {
-        return row.okForks().stream()
-                .mapToDouble(metric)
-                .filter(Double::isFinite)
-                .map(Math::log)
-                .average()
-                .orElse(Double.NaN);
     }
 
     private static ForkMetric lowerBound(final String point) {

@@ -4,6 +4,7 @@ import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
+import io.fizeau.results.run.Slices;
 import io.fizeau.results.stats.Summary;
 import java.util.List;
 import java.util.Map;
@@ -76,22 +77,6 @@ public final class ForkMetrics {
     }
 
     /**
-     * {@return the median over all samples of a row in nanoseconds, as JMH wrote it} For files without histograms, which carry no median
-     * of a single fork. NaN in another mode than SampleTime, or if the forks come from several entries of the file.
-     *
-     * @param row of any benchmark.
-     */
-    public static double jmhMedianNs(final Row row) {
-        final double[] medians = row.okForks().stream()
-                .filter(fork -> row.mode().equals(SAMPLE_TIME))
-                .mapToDouble(
-                        fork -> fork.result().map(r -> r.primary().median()).orElse(Double.NaN) * nsPerUnit(fork))
-                .distinct()
-                .toArray();
-        return medians.length == 1 ? medians[0] : Double.NaN;
-    }
-
-    /**
      * The mean of the samples (SampleTime) where JMH kept no histogram of them: the median over the means of the iterations.
      *
      * @param fork of a SampleTime benchmark.
@@ -114,13 +99,26 @@ public final class ForkMetrics {
     }
 
     /**
-     * The primary metric in JMH's own unit: the median over the fork's iterations.
+     * The primary metric in JMH's own unit: the median over the fork's iterations. For a time-sliced fork it is the
+     * quotient of the totals, because a median of slices would hide rare pauses.
      *
      * @param fork of any benchmark.
      * @return NaN if it failed.
      */
     public static double score(final ForkResult fork) {
-        return fork.primary().map(ForkData::median).orElse(Double.NaN);
+        final double[] durationsNs = Slices.values(fork, Slices.DURATION);
+        if (durationsNs.length == 0 || durationsNs.length != fork.iterations()) {
+            return fork.primary().map(ForkData::median).orElse(Double.NaN);
+        }
+        final List<Double> scores = fork.primary().orElseThrow().iterations();
+        final boolean isRate = Double.isNaN(nsPerUnit(fork));
+        double operations = 0;
+        double totalNs = 0;
+        for (int i = 0; i < durationsNs.length; i++) {
+            operations += isRate ? durationsNs[i] * scores.get(i) : durationsNs[i] / scores.get(i);
+            totalNs += durationsNs[i];
+        }
+        return isRate ? operations / totalNs : totalNs / operations;
     }
 
     /**

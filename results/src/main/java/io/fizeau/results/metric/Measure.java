@@ -2,55 +2,51 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.run.ForkResult;
-import java.util.Locale;
+import io.fizeau.results.suite.Direction;
+import io.fizeau.results.suite.Metric;
 
 /**
- * Something that a fork contributes one number to.
+ * A declared metric together with the function that reads its value from a fork.
  *
- * @param name as the user writes it after {@code --metric}: {@code p99}, {@code rate}, {@code client:alloc.norm}.
- * @param unit of the number: {@code ns}, {@code 1/s}, or as JMH wrote it.
- * @param better which way is better.
- * @param ofFork the number of one fork, NaN where it has none.
+ * @param ofFork returns NaN if the fork has no value.
  */
-public record Measure(String name, String unit, Direction better, ForkMetric ofFork) {
-    /**
-     * {@return the number of one fork, in {@link #unit()}; NaN where it has none, or failed}
-     *
-     * @param fork of the row that this measure came from, or of the same row of another run.
-     */
+public record Measure(Metric metric, ForkMetric ofFork) {
+    /** Returns the id of the metric. */
+    public String name() {
+        return metric.id();
+    }
+
+    /** Returns the unit of the metric. */
+    public String unit() {
+        return metric.unit();
+    }
+
+    /** Returns the direction in which the metric is better. */
+    public Direction better() {
+        return metric.better();
+    }
+
+    /** Returns the value of one fork in {@link #unit()}, or NaN if it has none or failed. */
     public double of(final ForkResult fork) {
         return ofFork.applyAsDouble(fork);
     }
 
-    /**
-     * {@return the value for a ratio} Less than one byte per message comes from something in the background, not from the message's
-     * path, so it counts as one byte.
-     */
+    /** Returns the value to use in a ratio. Allocation below one byte per message is background noise and counts as 1. */
     public double counted(final double value) {
-        return unit.equals("B/op") && value < 1 ? 1 : value;
+        return unit().equals("B/op") && value < 1 ? 1 : value;
     }
 
     /** Returns whether this metric includes host stalls. */
     public Basis basis() {
-        return Basis.of(name);
+        return Basis.of(name());
     }
 
-    /** {@return its name, its basis, its unit and which way is better, as answers have them} */
+    /** Returns the id, basis, unit and direction as fields of CSV or JSON. */
     public Fields fields() {
         return new Fields()
-                .with("metric", name)
+                .with("metric", name())
                 .with("basis", basis().label())
-                .with("unit", unit)
-                .with("better", better.name().toLowerCase(Locale.ROOT));
-    }
-
-    /** Which way a measure is better. */
-    public enum Direction {
-        /** Less is better: a time, a cost, a loss. */
-        LESS,
-        /** More is better: a rate, a goodput. */
-        MORE,
-        /** Neither: it describes what happened. No verdict is given about it. */
-        NEITHER
+                .with("unit", unit())
+                .with("better", better().label());
     }
 }

@@ -2,6 +2,8 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.suite.Suite;
 import java.util.Optional;
 
 /**
@@ -9,9 +11,6 @@ import java.util.Optional;
  * Times in nanoseconds; NaN or 0 where a fork has no such number. Stateless.
  */
 public final class OpenLoopMetrics {
-    /** The method of every benchmark that offers messages on a schedule. */
-    public static final String METHOD = ".offered";
-
     /** Below this share of the messages that fell due, a transport did not take the rate that it was offered. */
     public static final double LEAST_ACCEPTED = 0.995;
 
@@ -33,7 +32,7 @@ public final class OpenLoopMetrics {
 
     /** {@return whether a row is of an open loop} */
     public static boolean isOpenLoop(final Row row) {
-        return row.key().benchmark().endsWith(METHOD);
+        return row.suite().filter(suite -> suite.loop() == Suite.Loop.OPEN).isPresent();
     }
 
     /**
@@ -78,10 +77,18 @@ public final class OpenLoopMetrics {
         return !(inTime < LEAST_ACCEPTED) || isOfTheHost(fork, (1 - inTime) * count(fork, "due"));
     }
 
-    /** Whether so many messages wait at the end of an iteration because the host stopped an end shortly before. */
+    /**
+     * Returns whether stalls just before the ends of the iterations explain a backlog. With many short iterations, the
+     * longest stall alone would excuse any backlog, so the total stalled time limits it too.
+     */
     private static boolean isOfTheHost(final ForkResult fork, final double waiting) {
-        final double longestNs = StallMetrics.maxNs(fork);
-        return waiting <= STALLS_AT_END * fork.iterations() * ForkMetrics.perSecond(fork) * longestNs / NS_PER_SECOND;
+        final double perStall = ForkMetrics.perSecond(fork) * StallMetrics.maxNs(fork) / NS_PER_SECOND;
+        final double inAllStalls = StallMetrics.fraction(fork) * count(fork, "due");
+        return waiting
+                <= STALLS_AT_END
+                        * (Slices.isSliced(fork)
+                                ? Math.min(fork.iterations() * perStall, inAllStalls)
+                                : fork.iterations() * perStall);
     }
 
     /** {@return messages without a known latency: they stand in the percentiles as "at least the deadline"} */

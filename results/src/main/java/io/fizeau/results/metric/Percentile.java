@@ -3,11 +3,12 @@ package io.fizeau.results.metric;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
-import java.util.List;
+import io.fizeau.results.run.Slices;
 
 /**
  * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes lie
- * beyond it. A raw response time is also uncertain if schedule lag is a significant part of it.
+ * beyond it. A raw response time is also uncertain if schedule lag is a significant part of it, and so is
+ * every percentile beyond p99 of a time-sliced fork.
  *
  * @param latency such as {@code response}; {@link #CLOSED} for the round trips of a closed loop.
  * @param point {@code p50} to {@code p99.99}, or {@code max}.
@@ -16,11 +17,11 @@ public record Percentile(String latency, String point) implements ForkMetric {
     /** The round trips that the benchmark recorded itself, or else JMH's samples. */
     public static final String CLOSED = "";
 
-    /** The points of a distribution that are measures of their own, by rising latency. */
-    public static final List<String> POINTS = List.of("p50", "p90", "p99", "p99.9", "p99.99", "max");
-
     /** The number of messages that must lie beyond a certain percentile. */
     static final int MIN_BEYOND = 10;
+
+    /** The delays at the ends of each slice affect more than 0.1% of the messages. */
+    private static final double MAX_SLICED_PERCENT = 99;
 
     private static final String RESPONSE = "response";
     private static final String RECORDED = "service";
@@ -33,12 +34,21 @@ public record Percentile(String latency, String point) implements ForkMetric {
 
     @Override
     public double applyAsDouble(final ForkResult fork) {
+        if (point.equals("p50")
+                && (latency.equals(CLOSED) || latency.equals(RESPONSE))
+                && fork.slicedMedianNs() > 0
+                && OpenLoopMetrics.missing(fork) == 0) {
+            return fork.slicedMedianNs();
+        }
         final double certain = certainNs(fork);
         return Double.isNaN(certain) ? observedNs(fork) : certain;
     }
 
     @Override
     public boolean isUncertain(final ForkResult fork) {
+        if (percent() > MAX_SLICED_PERCENT && Slices.isSliced(fork)) {
+            return !Double.isNaN(applyAsDouble(fork));
+        }
         return Double.isNaN(certainNs(fork))
                 ? !Double.isNaN(observedNs(fork))
                 : latency.equals(RESPONSE) && OpenLoopMetrics.isSpoiled(fork, point);

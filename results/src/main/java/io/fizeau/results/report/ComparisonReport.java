@@ -9,6 +9,7 @@ import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.table.RunTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,9 @@ public final class ComparisonReport {
         final PageBuilder page = new PageBuilder();
         final Document document = comparison.document(false);
         page.section("verdicts", "Verdicts");
+        document.facts().stream()
+                .filter(fact -> fact.name().equals(RunTable.SUMMARY))
+                .forEach(fact -> page.paragraph(fact.text()));
         page.document(document);
         final CurveCharts curves = new CurveCharts();
         final List<Chart> charts =

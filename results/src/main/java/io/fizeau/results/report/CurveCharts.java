@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Figures;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
@@ -13,6 +14,7 @@ import io.fizeau.results.report.Chart.Mark;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -95,7 +97,8 @@ final class CurveCharts {
         final long beyond = points.stream().mapToLong(Point::beyond).min().orElse(0);
         return beyond + " beyond"
                 + (certain < points.size()
-                        ? ", uncertain in " + (points.size() - certain) + " of " + points.size() + " forks"
+                        ? ", uncertain in " + (points.size() - certain) + " of "
+                                + Figures.counted(points.size(), "fork")
                         : "");
     }
 
@@ -105,7 +108,8 @@ final class CurveCharts {
                 "p" + BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString();
         final Percentile shown =
                 latency.equals(latency(row)) ? Percentile.of(row, point) : new Percentile(latency, point);
-        return Percentile.POINTS.contains(point) && ForkMetrics.over(row, shown).isMedianUncertain()
+        return Metrics.PERCENTILES.contains(point)
+                        && ForkMetrics.over(row, shown).isMedianUncertain()
                 ? ", uncertain (~)"
                 : "";
     }

@@ -1,16 +1,20 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.Scenario.Member;
+import io.fizeau.results.metric.Measures;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.report.PageBuilder.Html;
-import io.fizeau.results.table.FirstScreen;
-import io.fizeau.results.table.SuiteLine;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.table.RunTable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.stream.DoubleStream;
 
 /**
- * A picture of the first screen as SVG: a line for each transport, a dot for each fork on a logarithmic axis, and what the comparison
+ * A picture of the first screen as SVG: a line for each row, a dot for each fork on a logarithmic axis, and what the comparison
  * found. It needs no script, and its text takes the colour of the page around it. Stateless.
  */
 final class ForkPicture {
@@ -29,16 +33,16 @@ final class ForkPicture {
      *
      * @param attributes more attributes of the element, for a file of its own.
      */
-    static String svg(final FirstScreen screen, final String attributes) {
+    static String svg(final RunTable table, final String attributes) {
         final StringBuilder body = new StringBuilder();
         int y = 0;
-        for (final Map.Entry<String, List<SuiteLine>> group : screen.groups().entrySet()) {
-            final double[] all = group.getValue().stream()
-                    .flatMapToDouble(line -> Arrays.stream(screen.forksNs(line)))
-                    .filter(ForkPicture::isDrawable)
+        for (final Scenario scenario : table.evaluation().scenarios()) {
+            final Metric metric = table.evaluation().leadMetric(scenario);
+            final double[] all = rows(scenario).stream()
+                    .flatMapToDouble(member -> forks(member, metric))
                     .toArray();
-            if (all.length > 0) {
-                y = group(body, screen, group.getKey(), group.getValue(), new Axis(all), y + LINE);
+            if (!scenario.parameter().isEmpty() && all.length > 0) {
+                y = group(body, table, scenario, new Axis(all), y + LINE);
             }
         }
         return body.isEmpty()
@@ -47,7 +51,7 @@ final class ForkPicture {
                         Locale.ROOT,
                         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"%d 0 %d %d\" width=\"%d\" font-size=\"13\""
                                 + " font-family=\"sans-serif\" fill=\"currentColor\" role=\"img\" aria-label=\"A dot for each"
-                                + " fork, per transport\" %s>%n%s</svg>%n",
+                                + " fork, per row\" %s>%n%s</svg>%n",
                         -MARGIN,
                         WIDTH + 2 * MARGIN,
                         y + MARGIN,
@@ -56,20 +60,23 @@ final class ForkPicture {
                         body);
     }
 
-    /** Excludes impossible latencies, which would give the logarithmic axis an unbounded number of ticks. */
-    private static boolean isDrawable(final double ns) {
-        return ns >= 1e-3 && ns <= 1e18;
+    private static List<Member> rows(final Scenario scenario) {
+        return scenario.members().stream().filter(member -> !member.isFloor()).toList();
+    }
+
+    /** Excludes impossible values, which would give the logarithmic axis an unbounded number of ticks. */
+    private static DoubleStream forks(final Member member, final Metric metric) {
+        return member.row().okForks().stream()
+                .mapToDouble(Measures.reported(member.row(), metric).ofFork())
+                .filter(value -> value >= 1e-3 && value <= 1e18);
     }
 
     /** Draws from a height downwards, and returns the height below it. */
     private static int group(
-            final StringBuilder body,
-            final FirstScreen screen,
-            final String heading,
-            final List<SuiteLine> lines,
-            final Axis axis,
-            final int top) {
-        text(body, 0, top, "font-weight=\"bold\"", heading);
+            final StringBuilder body, final RunTable table, final Scenario scenario, final Axis axis, final int top) {
+        final Metric metric = table.evaluation().leadMetric(scenario);
+        final List<Member> lines = rows(scenario);
+        text(body, 0, top, "font-weight=\"bold\"", scenario.fullTitle() + ": " + metric.label());
         final int bottom = top + LINE * lines.size() + MARGIN;
         for (double tick = axis.first; tick <= axis.last * 1.01; tick *= DECADE) {
             body.append(String.format(
@@ -78,24 +85,32 @@ final class ForkPicture {
                     axis.x(tick),
                     top + MARGIN,
                     bottom));
-            text(body, axis.x(tick), bottom + MARGIN, "text-anchor=\"middle\" opacity=\"0.7\"", Figures.duration(tick));
+            text(
+                    body,
+                    axis.x(tick),
+                    bottom + MARGIN,
+                    "text-anchor=\"middle\" opacity=\"0.7\"",
+                    new MetricValue(metric, tick, Summary.of(tick), false).text());
         }
         int y = top;
-        for (final SuiteLine line : lines) {
+        for (final Member member : lines) {
             y += LINE;
-            text(body, 0, y, "", line.transport());
-            for (final double ns : screen.forksNs(line)) {
-                if (isDrawable(ns)) {
-                    body.append(String.format(
-                            Locale.ROOT,
-                            "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\" opacity=\"0.6\"/>%n",
-                            axis.x(ns),
-                            y - RADIUS,
-                            RADIUS,
-                            line.reasons().isEmpty() ? "#2f6fdb" : "#999999"));
-                }
+            text(body, 0, y, "", member.name());
+            for (final double value : forks(member, metric).toArray()) {
+                body.append(String.format(
+                        Locale.ROOT,
+                        "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.0f\" fill=\"%s\" opacity=\"0.6\"/>%n",
+                        axis.x(value),
+                        y - RADIUS,
+                        RADIUS,
+                        table.evaluation().validity(member).isValid() ? "#2f6fdb" : "#999999"));
             }
-            text(body, RIGHT + LINE, y, "", FirstScreen.compared(line));
+            final String change = table.evaluation()
+                    .comparison(member, metric)
+                    .filter(comparison -> comparison.verdict().isDifference())
+                    .map(comparison -> comparison.changeText() + ": ")
+                    .orElse("");
+            text(body, RIGHT + LINE, y, "", change + table.verdict(member));
         }
         return bottom + LINE;
     }
@@ -112,18 +127,18 @@ final class ForkPicture {
         private final double first;
         private final double last;
 
-        Axis(final double[] valuesNs) {
+        Axis(final double[] values) {
             first = Math.pow(
-                    DECADE, Math.floor(Math.log10(Arrays.stream(valuesNs).min().orElseThrow())));
+                    DECADE, Math.floor(Math.log10(Arrays.stream(values).min().orElseThrow())));
             last = Math.max(
                     first * DECADE,
                     Math.pow(
                             DECADE,
-                            Math.ceil(Math.log10(Arrays.stream(valuesNs).max().orElseThrow()))));
+                            Math.ceil(Math.log10(Arrays.stream(values).max().orElseThrow()))));
         }
 
-        double x(final double ns) {
-            return LEFT + (RIGHT - LEFT) * Math.log(ns / first) / Math.log(last / first);
+        double x(final double value) {
+            return LEFT + (RIGHT - LEFT) * Math.log(value / first) / Math.log(last / first);
         }
     }
 }

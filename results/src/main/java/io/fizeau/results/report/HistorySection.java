@@ -11,6 +11,7 @@ import io.fizeau.results.report.Chart.Line;
 import io.fizeau.results.report.Chart.Mark;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.stats.Summary;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ final class HistorySection {
                 .toList();
         boolean isFirst = true;
         for (final RowGroup group : RowGroup.of(run, run.rows())) {
-            final List<Followed> followed = followed(group, histories);
+            final List<Followed> followed = followed(run, group, histories);
             if (!followed.isEmpty()) {
                 if (isFirst) {
                     page.section("history", "History");
@@ -50,11 +51,11 @@ final class HistorySection {
         }
     }
 
-    private static List<Followed> followed(final RowGroup group, final List<History> histories) {
+    private static List<Followed> followed(final Run run, final RowGroup group, final List<History> histories) {
         final List<Followed> followed = new ArrayList<>();
         for (final Row row : group.rows()) {
             histories.stream()
-                    .filter(history -> history.row().equals(row.key()))
+                    .filter(history -> history.scenario().equals(History.Scenario.of(run, row.key())))
                     .filter(history -> Measures.headline(row)
                             .filter(own -> own.name().equals(history.measure().name())
                                     && own.unit().equals(history.measure().unit()))
@@ -73,9 +74,16 @@ final class HistorySection {
             final List<Mark> marks = new ArrayList<>();
             for (int i = 0; i < each.history().points().size(); i++) {
                 final HistoryPoint point = each.history().points().get(i);
+                final Summary forks = point.value().forks();
                 marks.add(new Mark(
                         names.indexOf(point.run()),
-                        point.value(),
+                        new Summary(
+                                forks.count(),
+                                point.value().value(),
+                                forks.min(),
+                                forks.max(),
+                                forks.uncertain(),
+                                forks.isMedianUncertain()),
                         point.validity().isValid(),
                         isChange(each.history(), i) ? "CHANGED" : ""));
             }
@@ -84,7 +92,7 @@ final class HistorySection {
         final History first = followed.get(0).history();
         return new Chart(
                 title + ": " + first.measure().name() + " over the runs beside this one.",
-                "Point: median over forks; band: from the least fork to the greatest. Hollow points are invalid and take part in no"
+                "Point: the value of the run; band: the range of its forks. Hollow points are invalid and take part in no"
                         + " change.",
                 new Axis("run", Axis.Unit.NUMBER, Axis.Scale.NAMES),
                 new Axis(first.measure().basis().label() + ' ' + first.measure().name(), unit(first), Axis.Scale.LOG),

@@ -11,6 +11,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,7 +106,7 @@ final class LinkCharts {
     static List<Chart> recovery(final Run run, final CurveCharts curves) {
         final List<Row> rows = run.rows().stream()
                 .filter(row -> run.suite(row.key())
-                        .filter(suite -> suite.label().equals("losses"))
+                        .filter(suite -> suite.metrics().contains(Metrics.MODEL_DELAY))
                         .isPresent())
                 .filter(row -> LOSES.matcher(row.key().param(IMPAIR)).find())
                 .toList();
@@ -155,7 +156,7 @@ final class LinkCharts {
     private static Row withoutLoss(final Row row) {
         final Map<String, String> params = new TreeMap<>(row.key().params());
         params.remove(IMPAIR);
-        return new Row(new RowKey(row.key().benchmark(), params), row.forks());
+        return new Row(new RowKey(row.key().benchmark(), params), row.forks(), row.suite());
     }
 
     /** The share of packets that the link loses at random, in percent; NaN if it was not told to. */

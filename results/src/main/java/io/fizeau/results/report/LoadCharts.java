@@ -1,15 +1,16 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.report.Chart.Axis;
 import io.fizeau.results.report.Chart.Line;
 import io.fizeau.results.report.Chart.Mark;
 import io.fizeau.results.report.RowGroup.Colours;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
-import io.fizeau.results.table.RunTable;
-import io.fizeau.results.table.SuiteLine;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Suite;
 import io.fizeau.results.table.SweepTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,9 +31,10 @@ final class LoadCharts {
             double perSecond, Summary sent, Summary p50Ns, Summary p99Ns, Summary p999Ns, boolean valid, String note) {}
 
     /** By what stands on one chart, then by line. Empty unless something was offered at two rates at least. */
-    static List<Chart> of(final Run run) {
+    static List<Chart> of(final RunEvaluation evaluation) {
+        final Run run = evaluation.run();
         final Map<String, Map<String, List<Load>>> groups =
-                run.manifest().sweep().isPresent() ? ofSweep(run) : ofOpenLoop(run);
+                run.manifest().sweep().isPresent() ? ofSweep(run) : ofOpenLoop(evaluation);
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, lines) -> {
             if (lines.values().stream().anyMatch(loads -> loads.size() > 1)) {
@@ -48,9 +50,9 @@ final class LoadCharts {
     private static Map<String, Map<String, List<Load>>> ofSweep(final Run run) {
         final Map<String, Map<String, List<Load>>> groups = new LinkedHashMap<>();
         for (final SweepTable.Curve curve : SweepTable.of(run).curves()) {
-            groups.computeIfAbsent(curve.messageBytes() + " B, " + curve.regime(), title -> new LinkedHashMap<>())
+            groups.computeIfAbsent(curve.scenario(), title -> new LinkedHashMap<>())
                     .put(
-                            (curve.spec() + ' ' + curve.variant()).strip(),
+                            curve.name(),
                             curve.points().stream()
                                     .map(point -> load(curve, point))
                                     .toList());
@@ -59,34 +61,35 @@ final class LoadCharts {
     }
 
     private static Load load(final SweepTable.Curve curve, final SweepTable.Point point) {
-        final boolean holds = point.held() > 0 && point.failed() + point.unclear() == 0;
+        final boolean holds = point.outcome() == SweepTable.Outcome.HOLDS;
         return new Load(
                 point.ratePerSecond(),
                 point.achievedPerSecond(),
                 point.p50Ns(),
                 point.p99Ns(),
                 point.p999Ns(),
-                point.validity().isValid() && curve.doubts().isEmpty(),
-                holds ? "" : "held in " + point.held() + " of " + (point.held() + point.failed() + point.unclear()));
+                point.validity().isValid() && curve.setup().isValid(),
+                holds ? "" : "held in " + point.held() + " of " + point.forks());
     }
 
-    private static Map<String, Map<String, List<Load>>> ofOpenLoop(final Run run) {
+    private static Map<String, Map<String, List<Load>>> ofOpenLoop(final RunEvaluation evaluation) {
         final Map<String, Map<String, List<Load>>> groups = new LinkedHashMap<>();
-        if (run.rows().stream().noneMatch(OpenLoopMetrics::isOpenLoop)) {
-            return groups;
-        }
-        for (final SuiteLine line : RunTable.of(run).openLoop()) {
-            if (Double.isFinite(line.key().number("rate"))) {
-                groups.computeIfAbsent(line.messageBytes() + " B, " + line.waiting(), title -> new LinkedHashMap<>())
-                        .computeIfAbsent((line.transport() + ' ' + line.variant()).strip(), name -> new ArrayList<>())
-                        .add(new Load(
-                                line.key().number("rate"),
-                                line.value("achievedPerSecond"),
-                                line.value("p50Ns"),
-                                line.value("p99Ns"),
-                                line.value("p999Ns"),
-                                line.reasons().isEmpty(),
-                                ""));
+        for (final Scenario scenario : evaluation.scenarios()) {
+            final double rate = scenario.key().number("rate");
+            if (scenario.suite().loop() == Suite.Loop.OPEN && Double.isFinite(rate)) {
+                final String title = Document.joined(", ", scenario.suite().title(), scenario.titleWithout("rate"));
+                for (final Scenario.Member member : scenario.members()) {
+                    groups.computeIfAbsent(title, key -> new LinkedHashMap<>())
+                            .computeIfAbsent(member.name(), name -> new ArrayList<>())
+                            .add(new Load(
+                                    rate,
+                                    evaluation.value(member, Metrics.SEND_RATE).forks(),
+                                    evaluation.value(member, Metrics.P50).forks(),
+                                    evaluation.value(member, Metrics.P99).forks(),
+                                    evaluation.value(member, Metrics.P999).forks(),
+                                    evaluation.validity(member).isValid(),
+                                    ""));
+                }
             }
         }
         return groups;
@@ -135,7 +138,7 @@ final class LoadCharts {
         return loads.entrySet().stream()
                 .map(line -> new Line(
                         line.getKey(),
-                        Colours.of(line.getKey().replaceFirst(" .*", "")),
+                        Colours.of(line.getKey()),
                         Line.Kind.MEASURED,
                         line.getValue().stream()
                                 .map(load -> mark(load, figure.apply(load)))

@@ -3,7 +3,7 @@ package io.fizeau.results.report;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Document.Fact;
 import io.fizeau.results.document.Grid;
-import io.fizeau.results.table.FirstScreen;
+import io.fizeau.results.table.RunTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +64,7 @@ final class PageBuilder {
     void document(final Document document) {
         // The page begins with the answers.
         definitions(document.facts().stream()
-                .filter(fact -> !fact.name().equals(FirstScreen.ANSWER))
+                .filter(fact -> !fact.name().equals(RunTable.SUMMARY))
                 .toList());
         for (final Document.Table table : document.tables()) {
             if (!table.title().isEmpty()) {

@@ -2,12 +2,13 @@ package io.fizeau.results.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.TransportEntry;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Suite;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * Rows that belong on one chart: the same benchmark, size, rate and link, and never a transport that spins beside one that sleeps.
+ * Rows that belong on one chart: the same benchmark, size, rate and link.
  *
  * @param title what they have in common.
  * @param rows in the order in which they first ran.
@@ -33,7 +34,7 @@ record RowGroup(String title, List<Row> rows) {
     /** What a parameter says when nothing was set. */
     private static final Set<String> UNSET = Set.of("", "host", "auto", "none");
 
-    /** Known benchmarks first, small messages and low rates first, what spins first; transports in the order of the manifest. */
+    /** Known benchmarks first, small messages and low rates first; transports in the order of the manifest. */
     static List<RowGroup> of(final Run run, final List<Row> rows) {
         final List<String> order =
                 run.manifest().transports().stream().map(TransportEntry::spec).toList();
@@ -45,7 +46,6 @@ record RowGroup(String title, List<Row> rows) {
                         .thenComparingDouble(row -> row.key().number(BYTES))
                         .thenComparingDouble(row -> row.key().number("rate"))
                         .thenComparingDouble(row -> LinkCharts.loss(row) > 0 ? LinkCharts.loss(row) : 0)
-                        .thenComparing(row -> regime(run, row.key()), Comparator.reverseOrder())
                         .thenComparingInt(row -> order.indexOf(row.key().transport())))
                 .forEach(row -> groups.computeIfAbsent(title(run, names, row.key()), title -> new ArrayList<>())
                         .add(row));
@@ -64,15 +64,9 @@ record RowGroup(String title, List<Row> rows) {
                 .map(Suite::title)
                 .filter(title -> !title.isEmpty())
                 .orElse(names.getOrDefault(key.benchmark(), ""));
-        return Stream.concat(
-                        Stream.concat(Stream.of(name), APART.stream().map(param -> value(key, param))),
-                        Stream.of(regime(run, key)))
+        return Stream.concat(Stream.of(name), APART.stream().map(param -> value(key, param)))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String regime(final Run run, final RowKey key) {
-        return run.transport(key).map(TransportEntry::regime).orElse("");
     }
 
     private static String value(final RowKey key, final String name) {
@@ -90,7 +84,7 @@ record RowGroup(String title, List<Row> rows) {
     String name(final Row row) {
         final String spec = row.key().transport();
         return Stream.concat(
-                        Stream.of(spec).filter(text -> !text.isEmpty()),
+                        Stream.of(row.key().variant(), spec).filter(text -> !text.isEmpty()),
                         differing().stream()
                                 .filter(name -> !UNSET.contains(row.key().param(name)))
                                 .map(name -> name + '=' + row.key().param(name)))
@@ -101,14 +95,16 @@ record RowGroup(String title, List<Row> rows) {
 
     /** What a row's colour follows. */
     String colour(final Row row) {
-        final String spec = row.key().transport();
-        return Colours.of(spec.isEmpty() ? name(row) : spec);
+        final String side = row.key().variant().isEmpty()
+                ? row.key().transport()
+                : row.key().variant();
+        return Colours.of(side.isEmpty() ? name(row) : side);
     }
 
     private Set<String> differing() {
         final Set<String> names = new TreeSet<>();
         rows.forEach(row -> names.addAll(row.key().params().keySet()));
-        names.remove("transport");
+        names.removeAll(Set.of(Suite.TRANSPORT, Variant.PARAMETER));
         names.removeIf(name ->
                 rows.stream().map(row -> row.key().param(name)).distinct().count() < 2);
         return names;
@@ -127,7 +123,7 @@ record RowGroup(String title, List<Row> rows) {
 
         private static JsonNode file() {
             try {
-                return new JsonMapper().readTree(PageTemplate.resource("colours.json"));
+                return Json.MAPPER.readTree(PageTemplate.resource("colours.json"));
             } catch (final JsonProcessingException e) {
                 throw new IllegalStateException("colours.json is no JSON", e);
             }

@@ -1,10 +1,10 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.Answer;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.table.FirstScreen;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepTable;
 import java.nio.file.Path;
@@ -20,33 +20,38 @@ public final class RunReport {
     /**
      * {@return the page and what it lacks}
      *
-     * @param run any run that could be read, however little of it is there.
+     * @param evaluation of any run that could be read, however little of it is there.
      * @param others run folders beside it, for the history of its rows; what cannot be read of them is passed over.
      * @param generator what writes the page, with its version.
      */
-    public static Report of(final Run run, final List<Path> others, final String generator) {
+    public static Report of(final RunEvaluation evaluation, final List<Path> others, final String generator) {
+        final Run run = evaluation.run();
         final PageBuilder page = new PageBuilder();
-        final Answer answer = run.manifest().sweep().isPresent() ? SweepTable.of(run) : RunTable.of(run);
+        final Answer answer = run.manifest().sweep().isPresent() ? SweepTable.of(run) : new RunTable(evaluation);
         final Document document = answer.document(false);
-        final String picture = answer instanceof RunTable table ? ForkPicture.svg(new FirstScreen(table), "") : "";
-        page.section(picture.isEmpty() ? "results" : "answer", picture.isEmpty() ? "Results" : "Answer");
+        final String picture = answer instanceof RunTable table ? ForkPicture.svg(table, "") : "";
+        final List<String> summary = document.facts().stream()
+                .filter(fact -> fact.name().equals(RunTable.SUMMARY))
+                .map(Document.Fact::text)
+                .toList();
+        page.section(summary.isEmpty() ? "results" : "summary", summary.isEmpty() ? "Results" : "Summary");
         if (!run.manifest().complete()) {
             page.warning("INCOMPLETE: "
                     + (run.manifest().incompleteReason().isEmpty()
                             ? "the run was stopped"
                             : run.manifest().incompleteReason()));
         }
-        if (!picture.isEmpty()) {
-            document.facts().stream()
-                    .filter(fact -> fact.name().equals(FirstScreen.ANSWER))
-                    .forEach(fact -> page.paragraph(fact.text()));
-            page.raw("<div class=\"wide\" tabindex=\"0\">" + picture + "</div>\n");
+        if (!summary.isEmpty()) {
+            summary.forEach(page::paragraph);
+            if (!picture.isEmpty()) {
+                page.raw("<div class=\"wide\" tabindex=\"0\">" + picture + "</div>\n");
+            }
             page.section("results", "Results");
         }
         page.document(document);
         final CurveCharts curves = new CurveCharts();
         section(page, "percentiles", "Percentiles", curves.of(run, rows(run)));
-        section(page, "load", "Load", LoadCharts.of(run));
+        section(page, "load", "Load", LoadCharts.of(evaluation));
         section(page, "goodput", "Goodput and loss", LinkCharts.goodput(run));
         section(page, "recovery", "Loss recovery", LinkCharts.recovery(run, curves));
         HistorySection.write(page, run, others);
@@ -61,11 +66,11 @@ public final class RunReport {
         return new Report(PageTemplate.page(document.title(), generator, page), curves.problems());
     }
 
-    /** {@return the picture at the start of the page as an SVG file of its own; empty if the run compares no transports} */
-    public static String picture(final Run run) {
-        return run.manifest().sweep().isPresent()
+    /** {@return the picture at the start of the page as an SVG file of its own; empty if the run compares nothing} */
+    public static String picture(final RunEvaluation evaluation) {
+        return evaluation.run().manifest().sweep().isPresent()
                 ? ""
-                : ForkPicture.svg(new FirstScreen(RunTable.of(run)), "color=\"#1b1f24\" style=\"background:#ffffff\"");
+                : ForkPicture.svg(new RunTable(evaluation), "color=\"#1b1f24\" style=\"background:#ffffff\"");
     }
 
     private static void section(final PageBuilder page, final String id, final String title, final List<Chart> charts) {
@@ -84,9 +89,7 @@ public final class RunReport {
         final List<SweepTable.Curve> curves = SweepTable.of(run).curves();
         return run.rows().stream()
                 .filter(row -> curves.stream()
-                        .anyMatch(curve -> highest(curve) == row.key().number("rate")
-                                && curve.spec().equals(row.key().transport())
-                                && curve.messageBytes().equals(row.key().param("messageBytes"))))
+                        .anyMatch(curve -> highest(curve) == row.key().number("rate") && curve.contains(row)))
                 .toList();
     }
 

@@ -13,13 +13,23 @@ import java.util.Optional;
  * @param noise what disturbed it.
  * @param position which fork of {@code result} this is: 0 in a run folder, where each file holds one.
  * @param latencies every message that the fork recorded; none outside of a run folder.
+ * @param slicedMedianNs the p50 of a time-sliced fork, without the changes of host speed that its group shared; else NaN.
  */
 public record ForkResult(
-        ForkEntry entry, Optional<JmhResult> result, ForkNoise noise, int position, RecordedLatencies latencies) {
+        ForkEntry entry,
+        Optional<JmhResult> result,
+        ForkNoise noise,
+        int position,
+        RecordedLatencies latencies,
+        double slicedMedianNs) {
     /** A fork without histogram logs. */
     public ForkResult(
             final ForkEntry entry, final Optional<JmhResult> result, final ForkNoise noise, final int position) {
-        this(entry, result, noise, position, RecordedLatencies.NONE);
+        this(entry, result, noise, position, RecordedLatencies.NONE, Double.NaN);
+    }
+
+    ForkResult withSlicedMedian(final double medianNs) {
+        return new ForkResult(entry, result, noise, position, latencies, medianNs);
     }
 
     /** {@return the primary metric of this fork; empty for a failed fork} */

@@ -93,6 +93,7 @@ public final class JmhReader {
         Map<String, String> params = Map.of();
         Metric primary = null;
         final Map<String, Metric> secondary = new HashMap<>();
+        final Map<String, String> iterationSettings = new HashMap<>();
         for (String field = firstField(json); field != null; field = json.nextFieldName()) {
             json.nextToken();
             switch (field) {
@@ -101,6 +102,9 @@ public final class JmhReader {
                 case "jdkVersion" -> jdkVersion = text(json);
                 case "vmName" -> vmName = text(json);
                 case "jvmArgs" -> jvmArgs = jvmOptions(json);
+                case "warmupIterations", "measurementIterations" ->
+                    iterationSettings.put(field, Long.toString(whole(json, 0)));
+                case "warmupTime", "measurementTime" -> iterationSettings.put(field, text(json));
                 case "threads" -> threads = (int) whole(json, 1);
                 case "params" -> params = JsonFile.textMap(JsonFile.tree(json, budget));
                 case "primaryMetric" -> {
@@ -127,7 +131,8 @@ public final class JmhReader {
                         JmhResult.MODE, mode,
                         JmhResult.JDK, jdkVersion,
                         JmhResult.VM, vmName,
-                        JmhResult.JVM_ARGS, jvmArgs));
+                        JmhResult.JVM_ARGS, jvmArgs),
+                Map.copyOf(iterationSettings));
     }
 
     /** System properties may name temporary files, which are others in each fork. */

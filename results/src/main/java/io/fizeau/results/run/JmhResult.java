@@ -18,6 +18,7 @@ import java.util.Set;
  * @param secondary what profilers and counters added, by label.
  * @param conditions in what else two entries of one benchmark may differ, by the name that it has as a parameter of a row:
  *     {@code jmh.mode}, {@code jmh.jdk}, {@code jmh.vm} and {@code jmh.jvmArgs}, of which only the options of the JVM itself count.
+ * @param iterationSettings the numbers and durations of the iterations, by JMH's field name, such as {@code warmupTime}.
  */
 public record JmhResult(
         String benchmark,
@@ -27,7 +28,8 @@ public record JmhResult(
         Map<String, String> params,
         Metric primary,
         Map<String, Metric> secondary,
-        Map<String, String> conditions) {
+        Map<String, String> conditions,
+        Map<String, String> iterationSettings) {
 
     static final String MODE = "jmh.mode";
     static final String JDK = "jmh.jdk";

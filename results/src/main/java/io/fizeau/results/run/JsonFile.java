@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -8,8 +9,8 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fizeau.results.document.Json;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -28,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a JSON file, and turns each way in which it can be broken into one line. */
 final class JsonFile {
-    private static final JsonMapper MAPPER = JsonMapper.builder(com.fasterxml.jackson.core.JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(64)
-                            .maxNameLength(1 << 10)
-                            .maxStringLength(1 << 20)
-                            .build())
-                    .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
+    /** Limits what an untrusted file can demand. */
+    private static final JsonFactory PARSERS = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(64)
+                    .maxNameLength(1 << 10)
+                    .maxStringLength(1 << 20)
                     .build())
+            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .build();
 
     /** The prefix of a file that is examined to explain a syntax error. */
@@ -60,7 +61,7 @@ final class JsonFile {
 
     /** Reads a value as a tree, and charges each node to the budget before it is created. */
     static JsonNode tree(final JsonParser json, final MemoryBudget budget) throws IOException {
-        final JsonNode tree = MAPPER.readTree(new JsonParserDelegate(json) {
+        final JsonNode tree = Json.MAPPER.readTree(new JsonParserDelegate(json) {
             @Override
             public @Nullable JsonToken nextToken() throws IOException {
                 final JsonToken token = super.nextToken();
@@ -97,7 +98,7 @@ final class JsonFile {
                 throw new ResultsException(file, "is empty");
             }
             try (JsonParser json =
-                    MAPPER.createParser(new SequenceInputStream(new ByteArrayInputStream(content), in))) {
+                    PARSERS.createParser(new SequenceInputStream(new ByteArrayInputStream(content), in))) {
                 final T read = reading.read(json);
                 if (json.nextToken() != null) {
                     throw new ResultsException(

@@ -27,10 +27,13 @@ import java.util.TreeMap;
  * @param leftOut what did not fit or was refused, with the reason.
  * @param probes the state of the machine.
  * @param forks what ran, in the order run.
- * @param pilot what the number of rounds followed from, empty if somebody chose it.
+ * @param stopping how a sequential run chose its number of rounds; empty if that was fixed.
  * @param sweep what a sweep looked for and found, empty for any other run.
  * @param interleaved the other side that was measured in turn with this run, empty for a run by itself.
  * @param suites those of plug-ins; the built-in ones are not repeated.
+ * @param server the server's JVM, in the same form as {@code jvm}.
+ * @param impairment the emulated links and how they were emulated; {@code none} or empty if there were none.
+ * @param comparison what the run compares.
  */
 public record Manifest(
         String label,
@@ -49,12 +52,21 @@ public record Manifest(
         List<LeftOut> leftOut,
         Probes probes,
         List<ForkEntry> forks,
-        Optional<Pilot> pilot,
+        Optional<Stopping> stopping,
         Optional<Sweep> sweep,
         Optional<Interleaved> interleaved,
-        List<Suite> suites) {
+        List<Suite> suites,
+        Map<String, String> server,
+        String impairment,
+        ComparisonPlan comparison) {
     /** The one schema that is read, with its minor versions. */
     public static final String SCHEMA = "fizeau.manifest/1";
+
+    /** Returns the commit of a run's or a variant's build, with the suffix of {@code git describe} for local changes. */
+    public static String commit(final Map<String, String> build) {
+        return build.getOrDefault("gitCommit", "")
+                + (build.getOrDefault("gitDirty", "").equals("true") ? "-dirty" : "");
+    }
 
     /**
      * {@return what the manifest says about it, empty if it does not name it}
@@ -74,23 +86,12 @@ public record Manifest(
     public record Rounds(int planned, int finished) {}
 
     /**
-     * What a pilot led to.
-     *
-     * @param rounds of the pilot.
-     * @param detect the difference that was to be found, as a share.
-     * @param needed how many rounds that takes.
-     * @param chosen how many were planned.
-     * @param detectable the difference that so many find with the same power.
-     */
-    public record Pilot(int rounds, double detect, int needed, int chosen, double detectable) {}
-
-    /**
      * What a sweep looked for and found.
      *
      * @param slo limits to the response times, as the user wrote them.
      * @param precision how narrow the brackets should become, as a share.
      * @param repeats how many forks decided about a rate.
-     * @param edges one for each transport and size.
+     * @param edges one for each variant, transport, scenario and part.
      */
     public record Sweep(List<String> slo, double precision, int repeats, List<Edge> edges) {}
 
@@ -102,12 +103,25 @@ public record Manifest(
      * @param failedPerSecond the lowest that failed in all its forks, with none above it that held; NaN if none did.
      * @param state {@code FOUND}, {@code DISPUTED}, {@code NONE_HELD}, {@code NO_LIMIT} or {@code UNFINISHED}.
      * @param why what failed at the upper end.
+     * @param isGeneratorLimited whether the schedule lag of the load generator caused that failure.
+     * @param part the number of the part that searched; 0 in a run without parts.
      */
     public record Edge(
-            Map<String, String> params, double heldPerSecond, double failedPerSecond, String state, String why) {
+            Map<String, String> params,
+            double heldPerSecond,
+            double failedPerSecond,
+            String state,
+            String why,
+            boolean isGeneratorLimited,
+            int part) {
         /** Copies and sorts the parameters, as {@link RowKey} does. */
         public Edge {
             params = Collections.unmodifiableMap(new TreeMap<>(params));
+        }
+
+        /** Returns whether the search was still running when the manifest was written. */
+        public boolean isUnfinished() {
+            return state.equals("UNFINISHED");
         }
     }
 

@@ -8,25 +8,25 @@ import static io.fizeau.results.run.JsonFile.textMap;
 import static io.fizeau.results.run.JsonFile.texts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.suite.Suite;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Turns {@code manifest.json} into a {@link Manifest}. Lenient about what is absent, strict about the schema. */
 final class ManifestReader {
-    private static final JsonMapper SUITES = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
 
     private ManifestReader() {}
 
     static Manifest read(final JsonNode root, final RunFiles files) {
         files.budget().reserve(RunReader.FORK_BYTES * root.path("forks").size());
+        LegacyManifest.upgrade(root);
         return manifest(
                 root,
                 text(root, "label"),
@@ -77,10 +77,39 @@ final class ManifestReader {
                         number(root.path("probes"), "connectNsAfter"),
                         textMap(root.path("probeNotes"))),
                 forks(root.path("forks")),
-                pilot(root.path("pilot")),
+                stopping(root.path("stopping")),
                 sweep(root.path("sweep")),
                 interleaved(root.path("interleaved")),
-                suites);
+                suites,
+                textMap(root.path("server")),
+                text(root, "impairment"),
+                comparison(root));
+    }
+
+    private static ComparisonPlan comparison(final JsonNode root) {
+        final Map<String, List<String>> order = new HashMap<>();
+        root.path("order").properties().forEach(entry -> order.put(entry.getKey(), texts(entry.getValue())));
+        return new ComparisonPlan(
+                root.has("baseline") ? Optional.of(text(root, "baseline")) : Optional.empty(),
+                root.path("variants").valueStream().map(ManifestReader::variant).toList(),
+                order);
+    }
+
+    private static Variant variant(final JsonNode node) {
+        return new Variant(
+                text(node, "name"),
+                text(node, "transport"),
+                text(node, "against"),
+                texts(node.path("plugins")),
+                text(node, "java"),
+                texts(node.path("jvmArgs")),
+                textMap(node.path("build")),
+                textMap(node.path("jvm")),
+                textMap(node.path("server")),
+                node.path("transports")
+                        .valueStream()
+                        .map(ManifestReader::transport)
+                        .toList());
     }
 
     private static TransportEntry transport(final JsonNode node) {
@@ -114,7 +143,7 @@ final class ManifestReader {
                         files.file("manifest.json"), "is damaged: each entry of \"suites\" must be an object");
             }
             try {
-                suites.add(SUITES.treeToValue(node, Suite.class));
+                suites.add(Json.MAPPER.treeToValue(node, Suite.class));
             } catch (final JsonProcessingException e) {
                 files.ignored()
                         .add("suite '" + text(node, "label") + "'", "invalid definition, or from a newer version");
@@ -123,14 +152,13 @@ final class ManifestReader {
         return List.copyOf(suites);
     }
 
-    private static Optional<Manifest.Pilot> pilot(final JsonNode node) {
+    private static Optional<Stopping> stopping(final JsonNode node) {
+        final Stopping.State state = Stream.of(Stopping.State.values())
+                .filter(each -> each.name().equals(text(node, "state")))
+                .findFirst()
+                .orElse(Stopping.State.RUNNING);
         return node.isObject()
-                ? Optional.of(new Manifest.Pilot(
-                        integer(node, "rounds", 0),
-                        number(node, "detect"),
-                        integer(node, "needed", 0),
-                        integer(node, "chosen", 0),
-                        number(node, "detectable")))
+                ? Optional.of(new Stopping(number(node, "precision"), integer(node, "timeLimitSeconds", 0), state))
                 : Optional.empty();
     }
 
@@ -145,7 +173,9 @@ final class ManifestReader {
                         number(edge, "heldPerSecond"),
                         number(edge, "failedPerSecond"),
                         text(edge, "state"),
-                        text(edge, "why")))
+                        text(edge, "why"),
+                        flag(edge, "generatorLimited", false),
+                        integer(edge, "part", 0)))
                 .toList();
         return Optional.of(new Manifest.Sweep(
                 texts(node.path("slo")), number(node, "precision"), integer(node, "repeats", 0), edges));

@@ -32,7 +32,7 @@ public final class RecordedLatencies {
     }
 
     /** The logs of a fork are beside its file, and begin with the same number. */
-    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final Metric primary) {
+    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final JmhResult result) {
         final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
         final Map<String, RunFile> logs = new HashMap<>();
         for (final RunFile log : files.list(prefix)) {
@@ -42,12 +42,16 @@ public final class RecordedLatencies {
                 logs.put(rest.substring(0, rest.length() - SUFFIX.length()), log);
             }
         }
+        // A time-sliced fork logs one interval for many iterations, together with the client's CPU time.
+        final Metric intervals = result.secondary(Slices.DURATION)
+                .flatMap(sliced -> result.secondary("client:cpu.norm"))
+                .orElse(result.primary());
         return new RecordedLatencies(
                 Map.copyOf(logs),
                 fork.key().benchmark(),
-                primary.forks().isEmpty()
+                intervals.forks().isEmpty()
                         ? 0
-                        : primary.forks().get(0).iterations().size());
+                        : intervals.forks().get(0).iterations().size());
     }
 
     /** Returns the histogram logs by latency name, such as {@code service}. The map is immutable and unordered. */

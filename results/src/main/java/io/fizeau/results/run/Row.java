@@ -1,8 +1,11 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -11,8 +14,19 @@ import java.util.function.Function;
  *
  * @param key the benchmark and the parameters.
  * @param forks in the order run, failed ones too.
+ * @param suite the descriptor of the benchmark; empty for a benchmark of another project.
  */
-public record Row(RowKey key, List<ForkResult> forks) {
+public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
+    /** Creates a row of a built-in suite, or of a benchmark without a suite. */
+    public Row(final RowKey key, final List<ForkResult> forks) {
+        this(
+                key,
+                forks,
+                Suites.builtIn().stream()
+                        .filter(suite -> suite.holds(key.benchmark()))
+                        .findFirst());
+    }
+
     /** {@return the forks that did not fail, in the order run} */
     public List<ForkResult> okForks() {
         return forks.stream().filter(f -> f.entry().ok()).toList();

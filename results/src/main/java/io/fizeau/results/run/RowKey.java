@@ -35,6 +35,11 @@ public record RowKey(String benchmark, Map<String, String> params) {
         return params.getOrDefault(name, "");
     }
 
+    /** Returns the name of the row's variant, or an empty string in a run without variants. */
+    public String variant() {
+        return param(Variant.PARAMETER);
+    }
+
     /** {@return the spec of the transport; empty if the benchmark has none} */
     public String transport() {
         return param("transport");

@@ -35,7 +35,11 @@ public record Run(
 
     /** {@return the transport of a row as the manifest describes it; empty if it does not} */
     public Optional<TransportEntry> transport(final RowKey key) {
-        return manifest.transport(key.transport());
+        return manifest.comparison().variant(key.variant()).stream()
+                .flatMap(variant -> variant.transports().stream())
+                .filter(transport -> transport.spec().equals(key.transport()))
+                .findFirst()
+                .or(() -> manifest.transport(key.transport()));
     }
 
     /** {@return the built-in suites, then those that the manifest describes because a plug-in brought them} */

@@ -1,22 +1,23 @@
 package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A run whose rounds are measured by several jobs, each of which has a run folder in {@code parts/NUMBER}. The manifest and the noise of the parts become
- * those of the run, whose forks keep their files. Each part has whole rounds. So forks that are compared, those of a round, ran on the same
- * hosts. The parts are merged in memory. One thread at a time.
+ * Merges, in memory, a run that several Slurm jobs measured into {@code parts/NUMBER}. Each part has whole rounds, so paired
+ * forks ran on the same hosts. In a sweep, each part searches on its own. Not thread-safe.
  */
 public final class RunParts {
     private static final String JOB = "job.json";
@@ -27,7 +28,10 @@ public final class RunParts {
     private static final String INDEX = "index";
     private static final String ROUNDS = "rounds";
     private static final String ROUND = "round";
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final String TRANSPORTS = "transports";
+    private static final String VARIANTS = "variants";
+    private static final String SWEEP = "sweep";
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Pattern PART_MANIFEST = Pattern.compile("(parts/(\\d{1,9})/[^/]+/)manifest\\.json");
 
@@ -43,11 +47,11 @@ public final class RunParts {
     /**
      * Reads the manifests of the parts that have begun. A damaged part is skipped and listed in {@link #problems}.
      *
-     * @throws ResultsException if {@code fizeau submit} did not create the run, or it exceeds its memory budget.
+     * @throws ResultsException if the run was not submitted to Slurm, or it exceeds its memory budget.
      */
     public RunParts(final RunFiles files) {
         if (!isSubmitted(files)) {
-            throw new ResultsException(files.location(), "was not created by ./fizeau submit");
+            throw new ResultsException(files.location(), "was not submitted with --slurm");
         }
         this.files = files;
         this.job = JsonFile.read(files.file(JOB));
@@ -67,7 +71,8 @@ public final class RunParts {
         begun.sort(Comparator.comparingInt(Part::number));
     }
 
-    static boolean isSubmitted(final RunFiles files) {
+    /** Returns whether the run was submitted to Slurm. */
+    public static boolean isSubmitted(final RunFiles files) {
         return !files.isSingleFile() && files.contains(JOB);
     }
 
@@ -109,7 +114,8 @@ public final class RunParts {
     JsonNode manifest() {
         if (begun.isEmpty()) {
             throw new ResultsException(
-                    files.location(), problems.isEmpty() ? "has no results yet: see ./fizeau status" : problems.get(0));
+                    files.location(),
+                    problems.isEmpty() ? "has no results yet: see ./fizeau show --progress" : problems.get(0));
         }
         final List<JsonNode> manifests = begun.stream().map(Part::manifest).toList();
         final int complete = complete();
@@ -132,6 +138,9 @@ public final class RunParts {
                                     manifest -> manifest.path(ROUNDS).path(name).asInt())
                             .sum());
         }
+        merged.set(TRANSPORTS, transports(manifests));
+        merged.set(VARIANTS, variants(manifests));
+        mergeSweeps(merged);
         final ArrayNode forks = merged.putArray(FORKS);
         int firstRound = 0;
         for (final Part part : begun) {
@@ -140,9 +149,50 @@ public final class RunParts {
         return merged;
     }
 
+    /** Returns each transport once. If it failed the TCK or was unavailable in any part, that entry is kept. */
+    private static ArrayNode transports(final List<JsonNode> owners) {
+        final ArrayNode merged = JSON.arrayNode();
+        for (final List<JsonNode> entries : grouped(owners, TRANSPORTS, "spec")) {
+            merged.add(entries.stream()
+                    .filter(entry -> !JsonFile.flag(entry, "available", true)
+                            || JsonFile.text(entry.path("kit"), "verdict").equals("FAILED"))
+                    .findFirst()
+                    .orElse(entries.get(0)));
+        }
+        return merged;
+    }
+
+    private static ArrayNode variants(final List<JsonNode> manifests) {
+        final ArrayNode merged = JSON.arrayNode();
+        for (final List<JsonNode> entries : grouped(manifests, VARIANTS, "name")) {
+            merged.add(shallowCopy(entries.get(0)).<ObjectNode>set(TRANSPORTS, transports(entries)));
+        }
+        return merged;
+    }
+
+    /** Groups the elements of an array of all owners by the value of a field. */
+    private static List<List<JsonNode>> grouped(final List<JsonNode> owners, final String array, final String field) {
+        return List.copyOf(owners.stream()
+                .flatMap(owner -> owner.path(array).valueStream())
+                .collect(Collectors.groupingBy(
+                        element -> JsonFile.text(element, field), LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    private void mergeSweeps(final ObjectNode merged) {
+        final ArrayNode edges = JSON.arrayNode();
+        for (final Part part : begun) {
+            final JsonNode sweep = part.manifest().path(SWEEP);
+            if (sweep.isObject()) {
+                sweep.path("edges").forEach(edge -> edges.add(shallowCopy(edge).put("part", part.number())));
+                merged.set(SWEEP, shallowCopy(sweep).set("edges", edges));
+            }
+        }
+    }
+
     /** Returns the merged {@code noise.json}, with the fork indexes of {@link #manifest}. */
     JsonNode noise() {
-        final ObjectNode noise = JSON.createObjectNode();
+        final ObjectNode noise = JSON.objectNode();
         final ArrayNode forks = noise.putArray(FORKS);
         int nextIndex = 0;
         for (final Part part : begun) {
@@ -171,7 +221,7 @@ public final class RunParts {
 
     /** Returns an empty object for a node that is not an object. */
     private static ObjectNode shallowCopy(final JsonNode node) {
-        final ObjectNode copy = JSON.createObjectNode();
+        final ObjectNode copy = JSON.objectNode();
         node.properties().forEach(field -> copy.set(field.getKey(), field.getValue()));
         return copy;
     }

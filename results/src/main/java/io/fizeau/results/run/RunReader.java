@@ -1,7 +1,9 @@
 package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.run.ForkResult.ForkNoise;
+import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * Reads a run folder, a packed one, or a single JMH JSON file. What is partly there is read as far as it goes: a fork whose file is missing
@@ -45,6 +48,18 @@ public final class RunReader {
         // Unlike a damaged file, an exceeded budget fails the whole run: it hits arbitrary forks.
         files.budget().check();
         return run;
+    }
+
+    /**
+     * Reads a run between two of its rounds as if it were complete, for an interim analysis.
+     *
+     * @throws ResultsException if the folder cannot be read or contains no fork.
+     */
+    public static Run readInterim(final Path folder) {
+        final RunFiles files = RunFiles.open(folder);
+        final JsonNode manifest = manifestJson(files);
+        ((ObjectNode) manifest).put("complete", true);
+        return withManifest(files, ManifestReader.read(manifest, files), Map.of(), new ArrayList<>());
     }
 
     /**
@@ -123,9 +138,9 @@ public final class RunReader {
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // In parallel: nearly all the time of reading goes into the files of the forks, of which there may be
         // thousands.
-        final List<ForkResult> forks = manifest.forks().parallelStream()
+        final List<ForkResult> forks = Slices.withFittedMedians(manifest.forks().parallelStream()
                 .map(entry -> fork(files, entry, noises.getOrDefault(entry.index(), ForkNoise.NONE)))
-                .toList();
+                .toList());
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
             rows.computeIfAbsent(fork.entry().key(), key -> new ArrayList<>()).add(fork);
@@ -133,7 +148,7 @@ public final class RunReader {
                 problems.add(fork.entry().reason());
             }
         }
-        return new Run(files.location(), files, manifest, true, rows(rows), problems);
+        return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems);
     }
 
     /** A run from before noise was written has no such file; what cannot be read is said and changes no number. */
@@ -169,7 +184,7 @@ public final class RunReader {
                     .orElseThrow(() -> new ResultsException(
                             file, "holds no result of " + entry.key().simpleName() + ", which the manifest names"));
             return new ForkResult(
-                    entry, Optional.of(result), noise, 0, RecordedLatencies.of(files, entry, result.primary()));
+                    entry, Optional.of(result), noise, 0, RecordedLatencies.of(files, entry, result), Double.NaN);
         } catch (final ResultsException e) {
             final String problem = e.within(files.location());
             final ForkEntry failed = new ForkEntry(
@@ -226,7 +241,7 @@ public final class RunReader {
         }
         final Manifest manifest = ManifestReader.absent(
                 String.valueOf(location.getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");
-        return new Run(files.location(), files, manifest, false, rows(rows), problems);
+        return new Run(files.location(), files, manifest, false, rows(rows, manifest), problems);
     }
 
     /** In which conditions the entries of a row differ: what one mode or JDK measured is no fork of what another did. */
@@ -245,9 +260,14 @@ public final class RunReader {
         return differing;
     }
 
-    private static List<Row> rows(final Map<RowKey, List<ForkResult>> forks) {
+    private static List<Row> rows(final Map<RowKey, List<ForkResult>> forks, final Manifest manifest) {
         return forks.entrySet().stream()
-                .map(e -> new Row(e.getKey(), e.getValue()))
+                .map(e -> new Row(
+                        e.getKey(),
+                        e.getValue(),
+                        Stream.concat(Suites.builtIn().stream(), manifest.suites().stream())
+                                .filter(suite -> suite.holds(e.getKey().benchmark()))
+                                .findFirst()))
                 .toList();
     }
 

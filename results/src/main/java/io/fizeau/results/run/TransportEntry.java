@@ -14,7 +14,7 @@ import java.util.List;
  * @param datagrams true if it sends datagrams, which a host may drop.
  * @param available false if it cannot run on this machine.
  * @param reason why not, otherwise empty.
- * @param kit what the conformance kit found.
+ * @param kit what the TCK found.
  * @param maxMessageBytes the longest message that it takes; 0 if the manifest does not say it.
  * @param bare the spec of the same without layers and without security of its own; empty where there is nothing to take off.
  */
@@ -31,21 +31,10 @@ public record TransportEntry(
         int maxMessageBytes,
         String bare) {
     /**
-     * What the conformance kit found.
+     * What the TCK found.
      *
      * @param verdict {@code PASSED}, {@code FAILED} or {@code NOT_RUN}.
      * @param detail what failed, why it was not run, or what it remarked on a transport that passed; may be empty.
      */
-    public record Kit(String verdict, String detail) {
-        /** {@return true if it ran and nothing failed} */
-        public boolean passed() {
-            return verdict.equals("PASSED");
-        }
-
-        /** {@return the verdict and the detail for a person} */
-        public String text() {
-            return "conformance kit " + (verdict.equals("NOT_RUN") ? "not run" : verdict)
-                    + (detail.isEmpty() ? "" : ": " + detail);
-        }
-    }
+    public record Kit(String verdict, String detail) {}
 }

@@ -3,6 +3,7 @@ package io.fizeau.results.stats;
 import java.util.Arrays;
 import org.apache.commons.statistics.inference.MannWhitneyUTest;
 import org.apache.commons.statistics.inference.PValueMethod;
+import org.apache.commons.statistics.inference.WilcoxonSignedRankTest;
 
 /**
  * What the order of the values alone says, shown beside the t test and deciding nothing: it does not assume that the logarithms are
@@ -45,7 +46,7 @@ public record RankComparison(double pValue, double cliffsDelta) {
         if (n == 0) {
             return NONE;
         }
-        return new RankComparison(PairedRatio.wilcoxon(Arrays.copyOf(differences, n)), dominance / n);
+        return new RankComparison(wilcoxon(Arrays.copyOf(differences, n)), dominance / n);
     }
 
     /**
@@ -75,5 +76,15 @@ public record RankComparison(double pValue, double cliffsDelta) {
                         .test(y, x)
                         .getPValue();
         return new RankComparison(p, dominance / x.length / y.length);
+    }
+
+    /** F. Wilcoxon, "Individual comparisons by ranking methods", Biometrics Bulletin 1 (1945); exact without ties and zeros. */
+    private static double wilcoxon(final double[] differences) {
+        return Arrays.stream(differences).allMatch(difference -> difference == 0)
+                ? 1
+                : WilcoxonSignedRankTest.withDefaults()
+                        .with(PValueMethod.EXACT)
+                        .test(differences)
+                        .getPValue();
     }
 }

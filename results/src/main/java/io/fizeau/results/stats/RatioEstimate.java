@@ -1,28 +1,25 @@
 package io.fizeau.results.stats;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.apache.commons.statistics.distribution.TDistribution;
-import org.apache.commons.statistics.inference.TTest;
 
 /**
- * How many times the candidate is the base: the ratio of their geometric means with a 95 % interval, from values paired by round or
- * from two groups that have nothing in common.
+ * The ratio of two geometric means, candidate over baseline, with its confidence interval. Immutable.
  *
- * <p>With logarithms throughout, a point estimate m, its standard error e and &nu; degrees of freedom, the ratio is exp(m) and the
- * interval exp(m &plusmn; t(0.975, &nu;) &middot; e).
+ * <p>All calculations use logarithms, which makes the ratio symmetric and multiplicative noise additive. With the
+ * difference of the means m, its standard error e and &nu; degrees of freedom, the ratio is exp(m) and the interval is
+ * exp(m &plusmn; t(0.975, &nu;) &middot; e) at the default level. Values that are not finite or not positive are skipped. See R. Jain, "The
+ * Art of Computer Systems Performance Analysis" (1991), sections 12.6 and 13.4.
  *
- * @param isPaired whether value i of both sides belong together.
- * @param baseCount how many values of the base went into it; the same as {@code candidateCount} where paired.
- * @param candidateCount how many of the candidate.
- * @param ratio candidate over base; NaN where a side has no value.
- * @param low lower end of the 95 % interval; NaN below two values a side.
- * @param high upper end of the 95 % interval; NaN below two values a side.
- * @param pValue of the two-sided t test of m against 0; NaN below two values a side.
- * @param standardError e, of the logarithm of the ratio; NaN below two values a side.
- * @param degreesOfFreedom &nu;; NaN below two values a side.
+ * @param pairs the number of rounds with a value on both sides; 0 for independent samples.
+ * @param ratio NaN if a side has no value.
+ * @param low the lower confidence limit. It and all following components are NaN below two values per side.
+ * @param pValue of the two-sided t test of m against 0.
+ * @param standardError e.
  */
 public record RatioEstimate(
-        boolean isPaired,
+        int pairs,
         int baseCount,
         int candidateCount,
         double ratio,
@@ -31,124 +28,185 @@ public record RatioEstimate(
         double pValue,
         double standardError,
         double degreesOfFreedom) {
-    /** Spread below this share is rounding. */
+    /** The default confidence level of the interval. */
+    public static final double CONFIDENCE = 0.95;
+
+    /** The estimate without any value. */
+    public static final RatioEstimate NONE = unpaired(new double[0], new double[0]);
+
+    /** A smaller standard error is floating-point rounding. */
     private static final double ROUNDING = 1e-12;
 
+    /** The correlation of two pairs is always 1 or -1. */
+    private static final int MIN_PAIRS_FOR_CORRELATION = 3;
+
     /**
-     * {@return the ratio of values that are paired by round, see {@link PairedRatio}}
+     * Estimates the ratio of values that are paired by index, with the paired t test. A value without a partner still
+     * counts, so the ratio is always the quotient of the geometric means of all values. The test is then that of
+     * B. Derrick et al., "Test statistics for the comparison of means for two samples that include both paired and
+     * independent observations", Journal of Modern Applied Statistical Methods 16 (2017), for unequal variances.
      *
-     * @param base per-fork values of the base, by round.
-     * @param candidate those of the candidate, in the same order and number; a pair in which one is not finite or not above 0 is left
-     *     out.
+     * @param base NaN for a round without a value.
+     * @throws IllegalArgumentException if the lengths differ.
      */
     public static RatioEstimate paired(final double[] base, final double[] candidate) {
-        final PairedRatio paired = PairedRatio.of(base, candidate);
-        final int n = paired.pairs();
-        return new RatioEstimate(
-                true,
-                n,
-                n,
-                paired.ratio(),
-                paired.low(),
-                paired.high(),
-                paired.pValue(),
-                paired.sdLog() / Math.sqrt(n),
-                n < 2 ? Double.NaN : n - 1);
+        if (base.length != candidate.length) {
+            throw new IllegalArgumentException(
+                    "base has " + base.length + " values and candidate " + candidate.length + ": pairs are needed");
+        }
+        final int[] complete = IntStream.range(0, base.length)
+                .filter(i -> isUsable(base[i]) && isUsable(candidate[i]))
+                .toArray();
+        return estimate(
+                logs(base),
+                logs(candidate),
+                Arrays.stream(complete).mapToDouble(i -> Math.log(base[i])).toArray(),
+                Arrays.stream(complete).mapToDouble(i -> Math.log(candidate[i])).toArray());
     }
 
     /**
-     * The ratio of two groups that are independent of each other, by Welch's t test on the logarithms: e&sup2; = s&sup2;/n of the one
-     * plus s&sup2;/n of the other, and &nu; by Satterthwaite's formula, so that the groups may differ in size and in spread.
-     *
-     * <p>Source: B. L. Welch, "The generalization of 'Student's' problem when several different population variances are involved",
-     * Biometrika 34 (1947).
-     *
-     * @param base values of the base; one that is not finite or not above 0 is left out.
-     * @param candidate values of the candidate, in any number.
-     * @return the ratio with what can be said about it.
+     * Estimates the ratio of independent samples with Welch's t test. See B. L. Welch, "The generalization of 'Student's'
+     * problem when several different population variances are involved", Biometrika 34 (1947).
      */
     public static RatioEstimate unpaired(final double[] base, final double[] candidate) {
-        final double[] x = logs(base);
-        final double[] y = logs(candidate);
+        return estimate(logs(base), logs(candidate), new double[0], new double[0]);
+    }
+
+    private static RatioEstimate estimate(
+            final double[] x, final double[] y, final double[] pairedX, final double[] pairedY) {
+        final int pairs = pairedX.length;
         final double meanLog = mean(y) - mean(x);
+        final double ratio = Math.exp(meanLog);
         if (x.length < 2 || y.length < 2) {
             return new RatioEstimate(
-                    false,
-                    x.length,
-                    y.length,
-                    Math.exp(meanLog),
-                    Double.NaN,
-                    Double.NaN,
-                    Double.NaN,
-                    Double.NaN,
-                    Double.NaN);
+                    pairs, x.length, y.length, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
         }
-        final double error = Math.sqrt(variance(x) / x.length + variance(y) / y.length);
+        final double error = Math.sqrt(squaredError(x, y, pairedX, pairedY));
         if (error < ROUNDING) {
-            // No spread at all, to rounding: Student's t is a division by zero here, and its limit is certainty.
-            final double ratio = Math.exp(meanLog);
+            // The t statistic divides by zero here; its limit is certainty.
             final double p = Math.abs(meanLog) < ROUNDING ? 1 : 0;
-            return new RatioEstimate(false, x.length, y.length, ratio, ratio, ratio, p, 0, x.length + y.length - 2.0);
+            return new RatioEstimate(pairs, x.length, y.length, ratio, ratio, ratio, p, 0, x.length - 1);
         }
-        final TTest.Result test = TTest.withDefaults().test(y, x);
-        final double freedom = test.getDegreesOfFreedom();
-        final double margin =
-                TDistribution.of(freedom).inverseSurvivalProbability((1 - PairedRatio.CONFIDENCE) / 2) * error;
+        final double freedom = degreesOfFreedom(x, y, pairs);
+        final TDistribution t = TDistribution.of(freedom);
+        final double margin = t.inverseSurvivalProbability((1 - CONFIDENCE) / 2) * error;
         return new RatioEstimate(
-                false,
+                pairs,
                 x.length,
                 y.length,
-                Math.exp(meanLog),
+                ratio,
                 Math.exp(meanLog - margin),
                 Math.exp(meanLog + margin),
-                test.getPValue(),
+                2 * t.survivalProbability(Math.abs(meanLog) / error),
                 error,
                 freedom);
     }
 
+    private static double squaredError(
+            final double[] x, final double[] y, final double[] pairedX, final double[] pairedY) {
+        final int pairs = pairedX.length;
+        if (pairs == x.length && pairs == y.length) {
+            // This equals the general formula, but avoids its cancellation.
+            final double[] differences = new double[pairs];
+            Arrays.setAll(differences, i -> y[i] - x[i]);
+            return variance(differences) / pairs;
+        }
+        final double spread = pairs < MIN_PAIRS_FOR_CORRELATION ? 0 : Math.sqrt(variance(pairedX) * variance(pairedY));
+        final double correlation = spread > 0 ? covariance(pairedX, pairedY) / spread : 0;
+        final double shared = 2 * correlation * Math.sqrt(variance(x) * variance(y)) * pairs / x.length / y.length;
+        return Math.max(0, variance(x) / x.length + variance(y) / y.length - shared);
+    }
+
+    /** Interpolates between the paired test's pairs - 1 and the Welch-Satterthwaite value. */
+    private static double degreesOfFreedom(final double[] x, final double[] y, final int pairs) {
+        final double ofX = variance(x) / x.length;
+        final double ofY = variance(y) / y.length;
+        final double welch = (ofX + ofY) * (ofX + ofY) / (ofX * ofX / (x.length - 1) + ofY * ofY / (y.length - 1));
+        final double unpairedFraction = 1 - 2.0 * pairs / (x.length + y.length);
+        return Math.max(1, pairs - 1 + (welch - pairs + 1) * unpairedFraction);
+    }
+
+    private static boolean isUsable(final double value) {
+        return value > 0 && Double.isFinite(value);
+    }
+
     private static double[] logs(final double[] values) {
         return Arrays.stream(values)
-                .filter(value -> value > 0 && Double.isFinite(value))
+                .filter(RatioEstimate::isUsable)
                 .map(Math::log)
                 .toArray();
     }
 
     private static double mean(final double[] values) {
-        return values.length == 0 ? Double.NaN : Arrays.stream(values).sum() / values.length;
+        return Arrays.stream(values).average().orElse(Double.NaN);
     }
 
     private static double variance(final double[] values) {
-        final double mean = mean(values);
-        return Arrays.stream(values).map(v -> (v - mean) * (v - mean)).sum() / (values.length - 1);
+        return covariance(values, values);
+    }
+
+    private static double covariance(final double[] x, final double[] y) {
+        final double meanX = mean(x);
+        final double meanY = mean(y);
+        return IntStream.range(0, x.length)
+                        .mapToDouble(i -> (x[i] - meanX) * (y[i] - meanY))
+                        .sum()
+                / (x.length - 1);
+    }
+
+    /** Returns a copy whose interval has another confidence level, such as 0.99. */
+    public RatioEstimate atConfidence(final double level) {
+        if (level == CONFIDENCE || !(standardError > 0)) {
+            return this;
+        }
+        final double factor = Math.exp(
+                TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError);
+        return new RatioEstimate(
+                pairs,
+                baseCount,
+                candidateCount,
+                ratio,
+                ratio / factor,
+                ratio * factor,
+                pValue,
+                standardError,
+                degreesOfFreedom);
+    }
+
+    /** Returns the distance from the ratio to its upper confidence limit as a fraction, or NaN without an interval. */
+    public double halfWidth() {
+        return high / ratio - 1;
+    }
+
+    /** Returns the standard deviation of the log ratio of one round, or NaN below two pairs. */
+    public double sdLog() {
+        return pairs < 2 ? Double.NaN : standardError * Math.sqrt(pairs);
     }
 
     /**
-     * Says whether the whole interval lies within a margin around 1, the same on both sides as a factor: from 1 / (1 + margin) to
-     * 1 + margin.
+     * Returns whether the whole interval lies between 1 / (1 + margin) and 1 + margin. This is stricter than two one-sided
+     * tests at 5% (D. J. Schuirmann, Journal of Pharmacokinetics and Biopharmaceutics 15, 1987).
      *
-     * @param margin for example 0.03.
-     * @return true if every ratio that the data leave open is that close to 1; false without an interval.
+     * @param margin a fraction, such as 0.03.
      */
     public boolean isWithin(final double margin) {
         return low >= 1 / (1 + margin) && high <= 1 + margin;
     }
 
     /**
-     * {@return the smallest relative difference that as many values with this spread would probably find, see {@link
-     * DetectableEffect}; NaN below two values a side}
+     * Returns the {@linkplain DetectableEffect minimum detectable effect} as a fraction, or NaN without an interval.
      *
-     * @param comparisons how many are corrected together.
+     * @param comparisons the size of the family for Holm's correction.
      */
     public double detectableEffect(final int comparisons) {
         return DetectableEffect.ofError(standardError, degreesOfFreedom, comparisons);
     }
 
-    /**
-     * {@return the geometric mean: exp of the mean of the logarithms; NaN without one}
-     *
-     * @param values what is not finite or not above 0 is left out.
-     */
+    /** Returns the geometric mean of the finite, positive values, or NaN if there are none. */
     public static double geometricMean(final double... values) {
-        return Math.exp(mean(logs(values)));
+        final double[] usable =
+                Arrays.stream(values).filter(RatioEstimate::isUsable).toArray();
+        // Equal values must not pick up the rounding error of the logarithm.
+        return Arrays.stream(usable).distinct().count() == 1 ? usable[0] : Math.exp(mean(logs(usable)));
     }
 }

@@ -1,8 +1,8 @@
 package io.fizeau.results.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fizeau.results.document.Csv;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
@@ -94,7 +94,6 @@ public final class CsvExport {
      * leaves what was there before. One thread.
      */
     private static final class CsvFiles implements RecordSink, AutoCloseable {
-        private static final JsonMapper JSON = new JsonMapper();
 
         private final Path folder;
         private final Map<StoreTable, BufferedWriter> writers = new EnumMap<>(StoreTable.class);
@@ -195,7 +194,7 @@ public final class CsvExport {
                 return Csv.number(number);
             }
             return value instanceof Map<?, ?> params
-                    ? JSON.<JsonNode>valueToTree(params).toString()
+                    ? Json.MAPPER.<JsonNode>valueToTree(params).toString()
                     : value.toString();
         }
 

@@ -69,8 +69,8 @@ final class PartFiles {
         return switch (table) {
             case FORKS -> " ORDER BY metric, run, row, fork";
             case PERCENTILES -> " ORDER BY latency, run, row, fork, percentile";
-            case ROWS -> " ORDER BY run, row";
-            case RUNS, EDGES -> " ORDER BY run";
+            case ROWS, FINDINGS -> " ORDER BY run, row";
+            case RUNS, VARIANTS, EDGES -> " ORDER BY run";
         };
     }
 

@@ -1,10 +1,10 @@
 package io.fizeau.results.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Csv;
+import io.fizeau.results.document.Json;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.sql.Timestamp;
@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A value that came back from SQL, as a program or a person reads it. Stateless. */
 final class QueryValues {
-    private static final JsonMapper JSON = new JsonMapper();
     private static final MathContext SHOWN = new MathContext(6);
     /** From here on a number is written with an exponent, for a terminal. */
     private static final double FAR = 1e15;
@@ -32,7 +31,7 @@ final class QueryValues {
             return object;
         }
         return value instanceof Number || value instanceof Boolean
-                ? JSON.valueToTree(value)
+                ? Json.MAPPER.valueToTree(value)
                 : nodes.textNode(text(value));
     }
 

@@ -7,18 +7,23 @@ import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.PercentileCurves.ForkCurve;
 import io.fizeau.results.metric.PercentileCurves.Point;
 import io.fizeau.results.metric.PercentileCurves.RowCurves;
+import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Network;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportEntry;
+import io.fizeau.results.run.Variant;
+import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.Validity;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +54,7 @@ final class RunRecords {
             records.row(i, run.rows().get(i));
         }
         run.manifest().sweep().ifPresent(sweep -> sweep.edges().forEach(records::edge));
+        run.manifest().comparison().variants().forEach(records::variant);
         records.run();
         return records.problems;
     }
@@ -56,7 +62,7 @@ final class RunRecords {
     private void run() {
         final Manifest manifest = run.manifest();
         final Map<String, String> build = manifest.build();
-        final String commit = build.getOrDefault("gitCommit", "");
+        final Network network = Network.of(manifest);
         sink.add(
                 StoreTable.RUNS,
                 name,
@@ -68,15 +74,37 @@ final class RunRecords {
                 text(manifest.profile()),
                 text(manifest.topology()),
                 text(build.getOrDefault("version", "")),
-                // As git describe says it: what was measured is not quite that commit.
-                text(build.getOrDefault("gitDirty", "").equals("true") ? commit + "-dirty" : commit),
+                text(Manifest.commit(build)),
                 text(manifest.host().getOrDefault("cpuModel", "")),
                 whole(new RowKey("", manifest.host()).number("availableProcessors")),
                 text(manifest.host().getOrDefault("kernel", "")),
                 text(manifest.jvm().getOrDefault("javaVersion", "")),
                 text(String.join(" ", manifest.commandLine())),
                 text(manifest.interleaved().map(Manifest.Interleaved::id).orElse("")),
-                text(manifest.interleaved().map(Manifest.Interleaved::side).orElse("")));
+                text(manifest.interleaved().map(Manifest.Interleaved::side).orElse("")),
+                network.hosts().isEmpty() ? null : network.toString());
+    }
+
+    private void variant(final Variant variant) {
+        final ComparisonPlan plan = run.manifest().comparison();
+        sink.add(
+                StoreTable.VARIANTS,
+                name,
+                text(variant.name()),
+                variant.equals(plan.baseline()
+                        .flatMap(plan::variant)
+                        .orElse(plan.variants().get(0))),
+                text(variant.transport()),
+                text(variant.against()),
+                text(String.join(" ", variant.plugins())),
+                text(variant.java()),
+                text(String.join(" ", variant.jvmArgs())),
+                text(variant.build().getOrDefault("version", "")),
+                text(Manifest.commit(variant.build())),
+                text(variant.jvm().getOrDefault("javaVersion", "")),
+                text(variant.jvm().getOrDefault("collector", "")),
+                variant.jvm(),
+                variant.server());
     }
 
     private void row(final long index, final Row row) {
@@ -90,17 +118,19 @@ final class RunRecords {
                 key.simpleName(),
                 key.benchmark(),
                 text(row.mode()),
+                text(key.variant()),
                 text(key.transport()),
                 run.transport(key).map(TransportEntry::regime).orElse(null),
                 whole(key.number("messageBytes")),
                 number(key.number("rate")),
-                text(impairment(row)),
+                text(key.param("impair")),
                 key.params(),
                 ok,
                 row.forks().size() - ok,
                 validity.isValid(),
                 text(String.join("; ", validity.reasons())),
-                text(String.join("; ", validity.remarks())));
+                text(String.join("; ", validity.warnings())));
+        validity.findings().forEach(finding -> finding(index, row, finding));
         for (final Measure measure : Measures.of(row)) {
             for (final ForkResult fork : row.okForks()) {
                 fork(index, row, fork, measure, validity.isValid());
@@ -121,20 +151,15 @@ final class RunRecords {
         if (value == null) {
             return;
         }
-        sink.add(
+        addOfRow(
                 StoreTable.FORKS,
-                name,
                 index,
-                row.key().simpleName(),
-                text(row.key().transport()),
-                whole(row.key().number("messageBytes")),
-                number(row.key().number("rate")),
-                text(impairment(row)),
+                row.key(),
                 (long) fork.entry().index(),
                 (long) fork.entry().round(),
                 measure.name(),
                 text(measure.unit()),
-                measure.better().name().toLowerCase(Locale.ROOT),
+                measure.better().label(),
                 value,
                 isValid,
                 measure.ofFork().isUncertain(fork),
@@ -143,15 +168,10 @@ final class RunRecords {
 
     private void point(
             final long index, final Row row, final ForkCurve curve, final Point point, final boolean isValid) {
-        sink.add(
+        addOfRow(
                 StoreTable.PERCENTILES,
-                name,
                 index,
-                row.key().simpleName(),
-                text(row.key().transport()),
-                whole(row.key().number("messageBytes")),
-                number(row.key().number("rate")),
-                text(impairment(row)),
+                row.key(),
                 (long) curve.fork().entry().index(),
                 curve.latency(),
                 point.percentile(),
@@ -161,23 +181,49 @@ final class RunRecords {
                 Basis.of(curve.latency()).label());
     }
 
+    private void finding(final long index, final Row row, final Finding finding) {
+        final Map<String, String> details = new LinkedHashMap<>();
+        finding.values().forEach((key, value) -> details.put(key, value.toString()));
+        addOfRow(
+                StoreTable.FINDINGS,
+                index,
+                row.key(),
+                finding.kind().name(),
+                finding.severity().name(),
+                details,
+                finding.text());
+    }
+
+    /** Adds a line that starts with the columns that identify a row. */
+    private void addOfRow(
+            final StoreTable table, final long index, final RowKey key, final @Nullable Object... values) {
+        final List<@Nullable Object> line = new ArrayList<>();
+        line.add(name);
+        line.add(index);
+        line.add(key.simpleName());
+        line.add(text(key.variant()));
+        line.add(text(key.transport()));
+        line.add(whole(key.number("messageBytes")));
+        line.add(number(key.number("rate")));
+        line.add(text(key.param("impair")));
+        line.addAll(Arrays.asList(values));
+        sink.add(table, line.toArray());
+    }
+
     private void edge(final Manifest.Edge edge) {
         final RowKey key = new RowKey("", edge.params());
         sink.add(
                 StoreTable.EDGES,
                 name,
+                text(key.variant()),
                 text(key.transport()),
                 whole(key.number("messageBytes")),
+                text(key.param("impair")),
+                (long) edge.part(),
                 number(edge.heldPerSecond()),
                 number(edge.failedPerSecond()),
                 text(edge.state()),
                 text(edge.why()));
-    }
-
-    /** What the row asked for, or what the link of the whole run did. */
-    private static String impairment(final Row row) {
-        final String asked = row.key().param("impair");
-        return asked.isEmpty() ? row.forks().get(0).note("impairment") : asked;
     }
 
     private static @Nullable String text(final String text) {

@@ -1,9 +1,8 @@
 package io.fizeau.results.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
@@ -24,10 +23,7 @@ import java.util.Optional;
  */
 record StoreLedger(String schema, int next, List<Part> parts, List<Entry> runs) {
     private static final String FILE = "store.json";
-    private static final String SCHEMA = "fizeau.store/2";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    private static final String SCHEMA = "fizeau.store/4";
 
     StoreLedger(final int next, final Collection<Part> parts, final Collection<Entry> runs) {
         this(SCHEMA, next, List.copyOf(parts), List.copyOf(runs));
@@ -72,13 +68,13 @@ record StoreLedger(String schema, int next, List<Part> parts, List<Entry> runs) 
             return Optional.empty();
         }
         try {
-            final JsonNode root = JSON.readTree(Files.readAllBytes(file));
+            final JsonNode root = Json.MAPPER.readTree(Files.readAllBytes(file));
             final String schema = root.path("schema").asText();
             if (!schema.equals(SCHEMA)) {
                 throw new ResultsException(file + ": has schema \"" + schema + "\"; this version reads \"" + SCHEMA
                         + "\": take another folder with --out, or remove this one and export again");
             }
-            return Optional.of(JSON.treeToValue(root, StoreLedger.class));
+            return Optional.of(Json.MAPPER.treeToValue(root, StoreLedger.class));
         } catch (final JsonProcessingException e) {
             throw new ResultsException(file + ": is not JSON, or half a file: remove " + folder + " and export again");
         } catch (final IOException e) {
@@ -88,7 +84,7 @@ record StoreLedger(String schema, int next, List<Part> parts, List<Entry> runs) 
 
     /** Puts it in place of the one that was there. */
     void write(final Path folder) throws IOException {
-        OutputFile.write(folder.resolve(FILE), JSON.writeValueAsString(this));
+        OutputFile.write(folder.resolve(FILE), Json.MAPPER.writeValueAsString(this));
     }
 
     /** {@return the files of a table} */

@@ -2,7 +2,7 @@ package io.fizeau.results.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ResultsException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * It changes nothing: no statement but a SELECT runs, and no file is read but those of the store. Stateless.
  */
 public final class StoreQuery {
-    private static final JsonMapper JSON = new JsonMapper();
 
     private StoreQuery() {}
 
@@ -83,7 +82,7 @@ public final class StoreQuery {
             statement.setString(1, sql);
             try (ResultSet result = statement.executeQuery()) {
                 result.next();
-                final JsonNode parsed = JSON.readTree(result.getString(1));
+                final JsonNode parsed = Json.MAPPER.readTree(result.getString(1));
                 if (parsed.path("error_type").asText().equals("not implemented")) {
                     throw new ResultsException("a query is one SELECT: nothing else is run");
                 }

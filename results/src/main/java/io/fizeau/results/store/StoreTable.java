@@ -12,22 +12,29 @@ public enum StoreTable {
     /** A line for each run. */
     RUNS("label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
             + " profile VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, cpu VARCHAR, processors BIGINT,"
-            + " kernel VARCHAR, jdk VARCHAR, command VARCHAR, interleaved_id VARCHAR, side VARCHAR"),
+            + " kernel VARCHAR, jdk VARCHAR, command VARCHAR, interleaved_id VARCHAR, side VARCHAR, hosts VARCHAR"),
+    /** A line for each variant of a run. */
+    VARIANTS("variant VARCHAR, baseline BOOLEAN, transport VARCHAR, against VARCHAR, plugins VARCHAR, java VARCHAR,"
+            + " jvm_args VARCHAR, version VARCHAR, commit VARCHAR, jdk VARCHAR, collector VARCHAR,"
+            + " client_jvm MAP(VARCHAR,VARCHAR), server_jvm MAP(VARCHAR,VARCHAR)"),
     /** A line for each benchmark with its parameters. */
-    ROWS("row BIGINT, benchmark VARCHAR, benchmark_full VARCHAR, mode VARCHAR, transport VARCHAR, regime VARCHAR,"
-            + " message_bytes BIGINT, rate DOUBLE, impair VARCHAR, params MAP(VARCHAR,VARCHAR), forks_ok BIGINT,"
-            + " forks_failed BIGINT, valid BOOLEAN, reasons VARCHAR, remarks VARCHAR"),
-    /** A line for each fork and measure. */
-    FORKS("row BIGINT, benchmark VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR,"
-            + " fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, valid BOOLEAN,"
-            + " uncertain BOOLEAN, basis VARCHAR"),
+    ROWS("row BIGINT, benchmark VARCHAR, benchmark_full VARCHAR, mode VARCHAR, variant VARCHAR, transport VARCHAR,"
+            + " wait_strategy VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR, params MAP(VARCHAR,VARCHAR),"
+            + " forks_ok BIGINT, forks_failed BIGINT, valid BOOLEAN, reasons VARCHAR, warnings VARCHAR"),
+    /** A line for each finding about a row. */
+    FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
+            + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),
+    /** A line for each fork and metric. */
+    FORKS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
+            + " impair VARCHAR, fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE,"
+            + " valid BOOLEAN, uncertain BOOLEAN, basis VARCHAR"),
     /** A line for each point of a fork's percentile curve. */
-    PERCENTILES("row BIGINT, benchmark VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR,"
-            + " fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT, valid BOOLEAN,"
-            + " basis VARCHAR"),
-    /** A line for each highest sustainable rate that a sweep found. */
-    EDGES(
-            "transport VARCHAR, message_bytes BIGINT, held_per_s DOUBLE, failed_per_s DOUBLE, state VARCHAR, why VARCHAR");
+    PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
+            + " impair VARCHAR, fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT,"
+            + " valid BOOLEAN, basis VARCHAR"),
+    /** A line for each highest sustainable rate that a sweep, or a part of it, found. */
+    EDGES("variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, held_per_s DOUBLE,"
+            + " failed_per_s DOUBLE, state VARCHAR, why VARCHAR");
 
     private final String definition;
 

@@ -4,30 +4,33 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A column of a suite's table. Its values also appear in the suite's CSV and JSON.
+ * A column of a suite's table. Its metrics also appear in CSV and JSON. A column without any value is omitted.
  *
- * @param heading of the column. Without a heading, the values appear in CSV and JSON only.
- * @param values what the format shows: names of measures ({@code p99Ns}, {@code rate}), or labels of JMH's secondary results as the
- *     benchmark writes them ({@code opened:p50}).
+ * @param metrics at least one; a cell separates their values with slashes.
  */
-public record Column(String heading, Format format, List<String> values) {
-    /** Copies the list. Throws {@link IllegalArgumentException} if the format needs more values. */
+public record Column(String heading, List<Metric> metrics) {
+    /** The CPU time per message of client and server. */
+    public static final Column CPU = of("CPU/msg", Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
+
+    /** The allocation per message of client and server. */
+    public static final Column ALLOCATION = of("alloc/msg", Metrics.CLIENT_ALLOCATION, Metrics.SERVER_ALLOCATION);
+
+    /** Copies the list and rejects an empty one. */
     public Column {
         Objects.requireNonNull(heading, "heading");
-        final int minValues = switch (format) {
-            case RATIO, INTERVAL -> 0;
-            case TIMES, BYTES, MEMORY -> 2;
-            default -> 1;
-        };
-        if (values.size() < minValues) {
-            throw new IllegalArgumentException(
-                    "column '" + heading + "' has " + values.size() + " values, but " + format + " needs " + minValues);
+        if (metrics.isEmpty()) {
+            throw new IllegalArgumentException("column '" + heading + "' has no metric");
         }
-        values = List.copyOf(values);
+        metrics = List.copyOf(metrics);
     }
 
-    /** A column of one or two values. */
-    public Column(final String heading, final Format format, final String... values) {
-        this(heading, format, List.of(values));
+    /** Creates a column. */
+    public static Column of(final String heading, final Metric... metrics) {
+        return new Column(heading, List.of(metrics));
+    }
+
+    /** Creates a column that is headed by the label of its metric. */
+    public static Column of(final Metric metric) {
+        return of(metric.label(), metric);
     }
 }

@@ -5,14 +5,19 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * One kind of measurement: its benchmark, what a run plans for it, and the table of its results. Several suites may share a label; then
- * {@code --suites} selects all of them.
+ * The descriptor of a benchmark. The summary, the verdicts, the regression gate and the CSV are derived from it. Several
+ * suites may share a label; {@code --suites} then selects all of them. Immutable.
  *
  * @param label the name for {@code --suites}.
  * @param benchmark the class, or the class and the method, without the package.
- * @param title names the measurement above a chart; empty for the name of the benchmark.
- * @param reference what each row is compared with.
- * @param columns of the table. Without columns, the rows appear among the other rows.
+ * @param title names the measurement in sentences, tables and charts.
+ * @param messageLatency whether the percentiles describe single messages on an open connection, as {@code choose} requires.
+ * @param comparedParameter the JMH parameter whose values are compared in a run without variants.
+ * @param qualifiers the parameters that apply to only some values of the compared parameter, such as TCP's congestion
+ *     control. They are part of a row's name and do not separate scenarios.
+ * @param scenarioParameters the parameters that a heading names even if all rows share their value.
+ * @param primaryMetrics the metrics that get verdicts and decide the gate. The summary leads with the first.
+ * @param columns of the full table. A primary metric that they lack gets a column before them.
  * @param legend explains the columns in a sentence or two.
  */
 public record Suite(
@@ -20,42 +25,64 @@ public record Suite(
         String benchmark,
         String title,
         Plan plan,
-        Reference reference,
+        Loop loop,
+        boolean messageLatency,
+        String comparedParameter,
+        List<String> qualifiers,
+        List<String> scenarioParameters,
+        DefaultBaseline defaultBaseline,
+        List<Metric> primaryMetrics,
         List<Column> columns,
         String legend) {
-    /** What a row is compared with. */
-    public enum Reference {
-        /** With nothing. */
-        NONE,
-        /** With {@code tcp-nio}, or {@code tcp-blocking}, among the rows of the same parameters. */
-        TCP,
-        /** With the same transport without its layers and without security. */
-        BARE
+    /** The name of the JMH parameter that holds a transport spec. */
+    public static final String TRANSPORT = "transport";
+
+    /** The load model, which determines the latency distribution that the percentiles describe. */
+    public enum Loop {
+        /** The percentiles describe round-trip times. */
+        CLOSED,
+        /** The percentiles describe response times from the intended send time, free of coordinated omission. */
+        OPEN
     }
 
-    /** Copies the list and rejects null components. */
-    public Suite {
-        Objects.requireNonNull(label, "label");
-        Objects.requireNonNull(benchmark, "benchmark");
-        Objects.requireNonNull(title, "title");
-        Objects.requireNonNull(plan, "plan");
-        Objects.requireNonNull(reference, "reference");
-        Objects.requireNonNull(legend, "legend");
-        columns = List.copyOf(columns);
+    /** The baseline of a row if the user selects none. */
+    public enum DefaultBaseline {
+        /** The first value of the compared parameter. */
+        FIRST,
+        /** The same transport without its layers and without security. */
+        WITHOUT_LAYERS
     }
 
     /**
-     * {@return the same with a table}
+     * Copies the lists.
      *
-     * @param explanation of the columns, in a sentence or two.
-     * @param shown the columns.
+     * @throws IllegalArgumentException if there is no primary metric, or one of them cannot get a verdict.
      */
-    public Suite with(final String explanation, final Column... shown) {
-        return new Suite(label, benchmark, title, plan, reference, List.of(shown), explanation);
+    public Suite {
+        Stream.of(label, benchmark, title, plan, loop, comparedParameter, defaultBaseline, legend)
+                .forEach(Objects::requireNonNull);
+        qualifiers = List.copyOf(qualifiers);
+        scenarioParameters = List.copyOf(scenarioParameters);
+        primaryMetrics = List.copyOf(primaryMetrics);
+        columns = List.copyOf(columns);
+        if (primaryMetrics.isEmpty()) {
+            throw new IllegalArgumentException("suite " + label + " declares no primary metric");
+        }
+        for (final Metric metric : primaryMetrics) {
+            if (metric.better() == Direction.NEITHER || metric.aggregation() != Aggregation.GEOMETRIC_MEAN) {
+                throw new IllegalArgumentException("suite " + label + ": primary metric " + metric.id()
+                        + " needs a better direction and the geometric mean as its aggregation");
+            }
+        }
+    }
+
+    /** Starts the descriptor of a closed-loop suite that compares transports, with the first as the baseline. */
+    public static Builder builder(final String label, final String benchmark, final String title, final Plan plan) {
+        return new Builder(label, benchmark, title, plan);
     }
 
     /**
-     * {@return whether a benchmark belongs to this suite}
+     * Returns whether a benchmark belongs to this suite.
      *
      * @param fullName package, class and method.
      */
@@ -63,17 +90,28 @@ public record Suite(
         return isNamed(fullName, benchmark);
     }
 
-    /** {@return the names of all values that the columns show} */
-    public List<String> values() {
-        return columns.stream()
-                .filter(column -> column.format() != Format.TEXT && column.format() != Format.PARAMETER)
-                .flatMap(column -> column.values().stream())
+    /** Returns the primary metrics, followed by the other metrics of the columns. */
+    public List<Metric> metrics() {
+        return Stream.concat(primaryMetrics.stream(), columns.stream().flatMap(column -> column.metrics().stream()))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the ids of its metrics that can get a verdict. A suite with percentiles has all of them. */
+    public List<String> comparableMetrics() {
+        final Stream<Metric> percentiles = metrics().contains(Metrics.P99)
+                ? Metrics.PERCENTILES.stream().map(Metrics::percentile)
+                : Stream.empty();
+        return Stream.concat(metrics().stream(), percentiles)
+                .filter(metric ->
+                        metric.better() != Direction.NEITHER && metric.aggregation() == Aggregation.GEOMETRIC_MEAN)
+                .map(Metric::id)
                 .distinct()
                 .toList();
     }
 
     /**
-     * {@return whether a benchmark is meant by {@code Class} or {@code Class.method}}
+     * Returns whether {@code Class} or {@code Class.method} names a benchmark.
      *
      * @param fullName package, class and method.
      */
@@ -86,41 +124,89 @@ public record Suite(
         return Stream.of(label, benchmark).distinct().toList().toString();
     }
 
-    /**
-     * What {@code fizeau run} plans for a suite. A value of 0 leaves the choice to the profile.
-     *
-     * @param leastWarmupSeconds of a fork.
-     * @param leastMeasuredSeconds of a fork.
-     * @param leastMinutes that a run with this suite may take.
-     * @param hasOwnTransports whether the benchmark's parameter {@code transport} names the transports to measure by default.
-     * @param isOverLink whether the suite measures over an emulated bad link.
-     */
-    public record Plan(
-            int leastWarmupSeconds,
-            int leastMeasuredSeconds,
-            int leastMinutes,
-            boolean hasOwnTransports,
-            boolean isOverLink) {
-        /** All transports of the run, for as long as the profile says. */
-        public static final Plan STANDARD = new Plan(0, 0, 0, false, false);
+    /** A builder of a {@link Suite}. Not thread-safe. */
+    public static final class Builder {
+        private final String label;
+        private final String benchmark;
+        private final String title;
+        private final Plan plan;
+        private Loop loop = Loop.CLOSED;
+        private boolean isMessageLatency;
+        private String comparedParameter = TRANSPORT;
+        private List<String> qualifiers = List.of();
+        private List<String> scenarioParameters = List.of();
+        private DefaultBaseline defaultBaseline = DefaultBaseline.FIRST;
+        private List<Metric> primaryMetrics = List.of();
+        private List<Column> columns = List.of();
+        private String legend = "";
 
-        /** A bad link loses next to nothing within a second. */
-        static final Plan OVER_LINK = new Plan(0, 5, 28, true, true);
+        private Builder(final String label, final String benchmark, final String title, final Plan plan) {
+            this.label = label;
+            this.benchmark = benchmark;
+            this.title = title;
+            this.plan = plan;
+        }
 
-        static final Plan CONNECTIONS = new Plan(0, 0, 15, true, false);
+        /** Sets the load model. */
+        public Builder loop(final Loop model) {
+            loop = model;
+            return this;
+        }
 
-        static final Plan CONSENSUS = new Plan(0, 0, 5, true, false);
+        /** Declares that the percentiles describe single messages on an open connection. */
+        public Builder messageLatency() {
+            isMessageLatency = true;
+            return this;
+        }
 
-        static final Plan COMPRESSION = new Plan(0, 0, 8, true, true);
+        /** Sets the compared parameter and its qualifiers. */
+        public Builder compares(final String parameter, final String... qualifyingParameters) {
+            comparedParameter = parameter;
+            qualifiers = List.of(qualifyingParameters);
+            return this;
+        }
 
-        static final Plan BALANCING = new Plan(0, 5, 6, true, false);
+        /** Sets the parameters that every heading names. */
+        public Builder scenario(final String... parameters) {
+            scenarioParameters = List.of(parameters);
+            return this;
+        }
 
-        static final Plan CODECS = new Plan(0, 0, 4, true, false);
+        /** Sets the default baseline. */
+        public Builder baseline(final DefaultBaseline baseline) {
+            defaultBaseline = baseline;
+            return this;
+        }
 
-        /** Several failures in a row. */
-        static final Plan FAILOVER = new Plan(0, 5, 5, true, false);
+        /** Sets the primary metrics, the most important first. */
+        public Builder primary(final Metric... metrics) {
+            primaryMetrics = List.of(metrics);
+            return this;
+        }
 
-        /** The JDK's TLS has so much code that most of it is not compiled after a second. */
-        static final Plan SECURITY = new Plan(4, 0, 25, true, false);
+        /** Sets the legend and the columns of the full table. */
+        public Builder table(final String explanation, final Column... shown) {
+            legend = explanation;
+            columns = List.of(shown);
+            return this;
+        }
+
+        /** Returns the suite, or throws {@link IllegalArgumentException} if it has no usable primary metric. */
+        public Suite build() {
+            return new Suite(
+                    label,
+                    benchmark,
+                    title,
+                    plan,
+                    loop,
+                    isMessageLatency,
+                    comparedParameter,
+                    qualifiers,
+                    scenarioParameters,
+                    defaultBaseline,
+                    primaryMetrics,
+                    columns,
+                    legend);
+        }
     }
 }

@@ -18,7 +18,6 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.validity.Validity;
-import io.fizeau.results.validity.ValidityRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +44,8 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
      */
     public static RowDetails of(final Run run, final String text) {
         final List<Row> exact = run.rows().stream()
-                .filter(row -> row.key().transport().equals(text))
+                .filter(row -> row.key().transport().equals(text)
+                        || row.key().variant().equals(text))
                 .toList();
         final List<Row> found = exact.isEmpty()
                 ? run.rows().stream().filter(row -> name(row).contains(text)).toList()
@@ -71,11 +71,11 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
         final List<Table> tables = new ArrayList<>();
         for (final Row row : rows) {
             final Grid grid = hasLatencies(row) ? latencies(row) : rates(row);
-            final Validity validity = Validity.of(run, row, ValidityRules.standard());
+            final Validity validity = Validity.of(run, row);
             final List<Fact> said = Stream.of(
                             TransportSettings.details(row),
                             Fact.of("invalid", validity.reasons()),
-                            Fact.of("note", validity.remarks()),
+                            Fact.of("warning", validity.warnings()),
                             Stream.of(new Fact("valid", validity.isValid() ? "yes" : "no")))
                     .flatMap(facts -> facts)
                     .toList();
@@ -158,7 +158,7 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
     }
 
     private static Optional<CorrectedLatency> correctedP99(final Row row, final ForkResult fork) {
-        return CorrectedLatency.of(new Row(row.key(), List.of(fork)), "p99");
+        return CorrectedLatency.of(new Row(row.key(), List.of(fork), row.suite()), "p99");
     }
 
     @Override
@@ -169,13 +169,11 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
     }
 
     private Fields data(final Row row) {
-        final Validity validity = Validity.of(run, row, ValidityRules.standard());
+        final Validity validity = Validity.of(run, row);
         return new Fields()
                 .with("benchmark", row.key().benchmark())
                 .with("params", row.key().params())
-                .with("valid", validity.isValid())
-                .with("reasons", validity.reasons())
-                .with("remarks", validity.remarks())
+                .with(validity.fields())
                 .with(
                         "forks",
                         row.forks().stream().map(fork -> record(row, fork)).toList());

@@ -1,7 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.compare.TransportComparisons.Comparison;
-import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Document.Fact;
 import io.fizeau.results.document.Figures;
@@ -10,19 +8,20 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.stats.DetectableEffect;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Suite;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** What stands above the table: which run, which machine, what the machine itself costs, what could be told apart. */
@@ -38,13 +37,11 @@ final class RunHeader {
     /** One fork in so many may be an outlier at either end. */
     private static final int FEW_FORKS = 10;
 
-    private final RunTable table;
     private final Run run;
     private final Manifest manifest;
 
-    RunHeader(final RunTable table) {
-        this.table = table;
-        this.run = table.run();
+    RunHeader(final Run run) {
+        this.run = run;
         this.manifest = run.manifest();
     }
 
@@ -94,9 +91,7 @@ final class RunHeader {
                         new Fact("machine", machine()),
                         new Fact("network", network()),
                         new Fact("stalls", Document.joined("; ", stalls(), distance())),
-                        new Fact("floor", Document.joined("; ", clock(), unixSocket(), harness())),
-                        new Fact("detects", detects()),
-                        new Fact("pilot", pilot()))
+                        new Fact("probes", noiseFloor()))
                 .filter(fact -> !fact.text().isEmpty())
                 .toList();
     }
@@ -129,7 +124,13 @@ final class RunHeader {
     String machine() {
         final String processors = known(manifest.host(), "availableProcessors");
         final String kernel = known(manifest.host(), "kernel").replaceFirst("^Linux version (\\S+).*$", "Linux $1");
-        final String ofManifest = known(manifest.jvm(), "javaVersion");
+        final String ofManifest = Stream.concat(
+                        Stream.of(manifest.jvm()),
+                        manifest.comparison().variants().stream().map(Variant::jvm))
+                .map(jvm -> known(jvm, "javaVersion"))
+                .filter(version -> !version.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(" and "));
         final String jdk = ofManifest.isEmpty()
                 ? run.rows().stream()
                         .flatMap(row -> row.forks().stream())
@@ -142,7 +143,7 @@ final class RunHeader {
         return Document.joined(
                 ", ",
                 known(manifest.host(), "cpuModel"),
-                processors.isEmpty() ? "" : processors + (processors.equals("1") ? " processor" : " processors"),
+                processors.isEmpty() ? "" : processors + (processors.equals("1") ? " CPU" : " CPUs"),
                 kernel.lines().findFirst().orElse(""),
                 jdk.isEmpty() ? "" : "JDK " + jdk);
     }
@@ -184,9 +185,12 @@ final class RunHeader {
     String distance() {
         final double[] apartNs = run.rows().stream()
                 .flatMap(row -> row.okForks().stream())
-                .map(fork -> fork.note("processorsApartNs"))
-                .filter(text -> text.matches("\\d{1,9}"))
-                .mapToDouble(Double::parseDouble)
+                .flatMapToDouble(fork -> DoubleStream.concat(
+                        Stream.of(fork.note("processorsApartNs"))
+                                .filter(text -> text.matches("\\d{1,9}"))
+                                .mapToDouble(Double::parseDouble),
+                        DoubleStream.of(Slices.values(fork, Slices.CORE_TO_CORE))
+                                .filter(ns -> ns > 0)))
                 .sorted()
                 .toArray();
         if (apartNs.length < FEW_FORKS) {
@@ -196,13 +200,18 @@ final class RunHeader {
         final double farNs = apartNs[apartNs.length - 1 - apartNs.length / FEW_FORKS];
         return farNs < MOVED * nearNs
                 ? ""
-                : "the host moved the processors: a word between them took " + Figures.duration(nearNs) + " to "
-                        + Figures.duration(farNs) + ", which short round trips show";
+                : "core-to-core latency varied from " + Figures.duration(nearNs) + " to " + Figures.duration(farNs)
+                        + ", which affects sub-microsecond results";
     }
 
-    private static String known(final Map<String, String> facts, final String name) {
+    static String known(final Map<String, String> facts, final String name) {
         final String value = facts.getOrDefault(name, "").strip();
         return value.startsWith("unavailable") ? "" : value;
+    }
+
+    private String noiseFloor() {
+        final String probes = Document.joined("; ", clock(), unixSocket());
+        return probes.isEmpty() ? "" : "noise floor: " + probes;
     }
 
     private String clock() {
@@ -210,8 +219,8 @@ final class RunHeader {
         if (Double.isNaN(probes.clockCostNs())) {
             return "";
         }
-        return "clock " + Figures.duration(probes.clockCostNs()) + " a reading"
-                + (Double.isNaN(probes.clockTickNs()) ? "" : ", ticks in " + tick(probes.clockTickNs()));
+        return "clock " + Figures.duration(probes.clockCostNs()) + " per call"
+                + (Double.isNaN(probes.clockTickNs()) ? "" : ", resolution " + tick(probes.clockTickNs()));
     }
 
     private static String tick(final double ns) {
@@ -228,80 +237,5 @@ final class RunHeader {
         final double change = Math.max(before / after, after / before);
         return "Unix socket " + Figures.duration(before) + " before, " + Figures.duration(after) + " after"
                 + (change > STATE_FACTOR ? " (the machine changed in between)" : "");
-    }
-
-    private String harness() {
-        final List<SuiteLine> floors =
-                table.lines().stream().filter(RunTable::isFloor).toList();
-        final boolean severalSizes = floors.size() > 1;
-        final StringBuilder text = new StringBuilder();
-        String spec = "";
-        for (final SuiteLine line : floors) {
-            if (line.value("p50Ns").isPresent() || !line.reasons().isEmpty()) {
-                text.append(text.isEmpty() ? "" : ", ")
-                        .append(line.transport().equals(spec) ? "" : line.transport() + " p50 ")
-                        .append(Figures.duration(line.value("p50Ns").median()))
-                        .append(severalSizes ? " (" + line.messageBytes() + " B)" : "")
-                        .append(
-                                line.reasons().isEmpty()
-                                        ? ""
-                                        : " INVALID: " + line.reasons().get(0));
-                spec = line.transport();
-            }
-        }
-        return text.toString();
-    }
-
-    /** The detectable effect of each comparison of valid rows; the smallest and the largest of them. */
-    private String detects() {
-        final List<SuiteLine> compared = table.groups(RunTable::isRoundTrip).values().stream()
-                .flatMap(group -> group.stream().filter(line -> isCompared(group, line)))
-                .sorted(Comparator.comparingDouble(RunHeader::effect))
-                .toList();
-        if (compared.isEmpty()) {
-            return "";
-        }
-        final boolean severalSizes =
-                compared.stream().map(SuiteLine::messageBytes).distinct().count() > 1;
-        final boolean tooFew = compared.stream()
-                .flatMap(line -> line.comparison().stream())
-                .anyMatch(c -> c.verdict() == Verdict.NO_VERDICT);
-        return "a closed p50 that differs by " + effect(compared.get(0), severalSizes)
-                + (compared.size() == 1 ? "" : " to " + effect(compared.get(compared.size() - 1), severalSizes))
-                + String.format(Locale.ROOT, ", with power %.0f %%", DetectableEffect.POWER * 100)
-                + (tooFew ? "; no verdict below " + Verdict.MIN_PAIRS + " rounds" : "");
-    }
-
-    private String pilot() {
-        return manifest.pilot()
-                .map(pilot -> Figures.counted(pilot.rounds(), "round") + " beforehand led to "
-                        + pilot.chosen() + ", to detect " + Figures.percent(pilot.detect())
-                        + (pilot.needed() > pilot.chosen()
-                                ? "; that would take " + pilot.needed() + ", so many detect "
-                                        + Figures.percent(pilot.detectable())
-                                : ""))
-                .orElse("");
-    }
-
-    private static boolean isCompared(final List<SuiteLine> group, final SuiteLine line) {
-        final boolean hasValidReference = group.stream()
-                .flatMap(other -> other.comparison().stream())
-                .anyMatch(comparison -> comparison.verdict() == Verdict.REFERENCE);
-        return hasValidReference
-                && Double.isFinite(effect(line))
-                && line.comparison()
-                        .filter(comparison ->
-                                comparison.verdict() != Verdict.REFERENCE && comparison.verdict() != Verdict.INVALID)
-                        .isPresent();
-    }
-
-    private static double effect(final SuiteLine line) {
-        return line.comparison().map(Comparison::detectableEffect).orElse(Double.NaN);
-    }
-
-    private static String effect(final SuiteLine line, final boolean withSize) {
-        final double effect = effect(line);
-        return (effect < 1 ? Figures.percent(effect) : "a factor of " + Figures.significant(1 + effect)) + " ("
-                + line.transport() + (withSize ? ", " + line.messageBytes() + " B)" : ")");
     }
 }

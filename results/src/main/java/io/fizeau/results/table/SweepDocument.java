@@ -6,13 +6,15 @@ import io.fizeau.results.document.Document.Table;
 import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.validity.FindingKind;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/** What a person reads of a sweep: a table for each transport, and the highest rate that holds. */
+/** The text form of a sweep: a table and the highest sustainable rate for each curve. */
 final class SweepDocument {
     private final SweepTable table;
 
@@ -26,9 +28,12 @@ final class SweepDocument {
         return new Document(
                 Document.NARROW,
                 title(),
-                new RunHeader(RunTable.of(table.run())).facts(),
+                new RunHeader(table.run()).facts(),
                 table.curves().stream()
-                        .map(curve -> new Table(curve.title(), grid(curve), List.of(new Fact("highest", edge(curve)))))
+                        .map(curve -> new Table(
+                                Document.joined(", ", curve.name(), curve.scenario(), curve.waitStrategy()),
+                                grid(curve),
+                                results(curve)))
                         .toList(),
                 notes(),
                 remarks);
@@ -39,7 +44,7 @@ final class SweepDocument {
         final List<String> slo = table.sweep().slo();
         return (manifest.complete() ? "" : "*** INCOMPLETE: " + manifest.incompleteReason() + " *** ")
                 + manifest.label() + ": " + manifest.topology() + ", latency against load, "
-                + (slo.isEmpty() ? "no limit to the latency" : "limit " + String.join(", ", slo));
+                + (slo.isEmpty() ? "no latency limit" : "limit " + String.join(", ", slo));
     }
 
     private Grid grid(final SweepTable.Curve curve) {
@@ -49,7 +54,7 @@ final class SweepDocument {
                 Grid.Column.right("p50"),
                 Grid.Column.right(RunDocument.RAW_P99),
                 Grid.Column.right("p99.9"),
-                Grid.Column.right("late"),
+                Grid.Column.right("lag p99"),
                 Grid.Column.right("forks"),
                 Grid.Column.left("holds?"));
         for (final SweepTable.Point point : curve.points()) {
@@ -59,35 +64,50 @@ final class SweepDocument {
                     Figures.duration(point.p50Ns()),
                     Figures.duration(point.p99Ns()),
                     Figures.duration(point.p999Ns()),
-                    Figures.duration(point.latenessP99Ns()),
-                    Integer.toString(point.held() + point.failed() + point.unclear()),
+                    Figures.duration(point.scheduleLagP99Ns()),
+                    Integer.toString(point.forks()),
                     verdict(point)));
         }
         return grid;
     }
 
-    /** The highest sustainable rate, with its uncertainty, and what ended it. */
-    static String edge(final SweepTable.Curve curve) {
+    private static List<Fact> results(final SweepTable.Curve curve) {
+        final List<Fact> facts = new ArrayList<>(List.of(new Fact("highest", highest(curve))));
+        if (curve.edges().size() > 1) {
+            facts.add(new Fact(
+                    "parts",
+                    "The " + curve.edges().size() + " parts " + (curve.partsDisagree() ? "DISAGREE" : "agree")
+                            + ", and the lowest result is reported: "
+                            + curve.edges().stream().map(SweepDocument::part).collect(Collectors.joining("; ")) + '.'));
+        }
+        return facts;
+    }
+
+    private static String part(final Manifest.Edge edge) {
+        return "part " + edge.part() + " held " + rate(edge.heldPerSecond()) + "/s"
+                + (Double.isNaN(edge.failedPerSecond()) ? "" : " and failed at " + rate(edge.failedPerSecond()) + "/s")
+                + (edge.isUnfinished() ? " (unfinished)" : "");
+    }
+
+    /** Returns the highest sustainable rate with its uncertainty and the reason why the next rate failed. */
+    static String highest(final SweepTable.Curve curve) {
         final Manifest.Edge edge = curve.edge();
         final double highest = curve.highestPerSecond();
         if (highest < edge.heldPerSecond()) {
-            return (highest > 0
-                            ? rate(highest) + "/s held in all its forks and may be believed; "
-                            : "none that may be believed: ")
-                    + rate(edge.heldPerSecond()) + "/s held in all its forks, and is INVALID"
+            return (highest > 0 ? rate(highest) + "/s is the highest valid rate; " : "no valid rate: ")
+                    + rate(edge.heldPerSecond()) + "/s held in all its forks, but is INVALID"
                     + (Double.isNaN(edge.failedPerSecond())
                             ? ""
                             : "; " + rate(edge.failedPerSecond()) + "/s failed in all");
         }
-        final String why = edge.why().isEmpty() ? "" : ", where " + edge.why();
+        final String why = edge.why().isEmpty() ? "" : " (last fork: " + edge.why() + ')';
         final String bracket = rate(edge.heldPerSecond()) + "/s held in all its forks, " + rate(edge.failedPerSecond())
                 + "/s failed in all" + why;
         final String text = switch (edge.state()) {
             case "FOUND" -> rate(edge.heldPerSecond()) + "/s: " + bracket;
             case "DISPUTED" ->
-                rate(edge.heldPerSecond()) + "/s: " + bracket
-                        + "; in between forks of the same rate disagreed or could not tell, so it cannot be told closer"
-                        + " than " + wide(edge);
+                rate(edge.heldPerSecond()) + "/s: " + bracket + "; forks disagreed in between, so the uncertainty is "
+                        + wide(edge);
             case "NONE_HELD" ->
                 "none: no rate held in all its forks"
                         + (Double.isNaN(edge.failedPerSecond())
@@ -101,25 +121,22 @@ final class SweepDocument {
                                 ? ""
                                 : ", " + rate(edge.failedPerSecond()) + "/s failed");
         };
-        return text + (edge.why().startsWith("the generator") ? "; so this is the limit of the generator here" : "");
+        return text + (edge.isGeneratorLimited() ? "; the load generator is the bottleneck" : "");
     }
 
     private String legend() {
-        return "raw latency from when a message was due, median over forks; late: of the generator, p99; -: the rate was not kept;"
-                + " ~: uncertain, for " + RunDocument.WHY_UNCERTAIN
-                + " A rate holds when 99.5 % of what fell due was accepted, it left at the rate within 0.5 %,"
-                + " nothing promised was lost; INVALID: it may not be believed, see the note"
-                + (table.sweep().slo().isEmpty()
-                        ? "."
-                        : ", and the limit was kept, the generator's lateness included.");
+        return "Raw latency from the intended send time, median over forks. lag: schedule lag of the load generator."
+                + " -: rate not reached. ~: too few samples, or schedule lag. A rate holds if 99.5 % of the scheduled"
+                + " messages were accepted, the send rate was within 0.5 % and no guarantee was violated"
+                + (table.sweep().slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }
 
     private static String verdict(final SweepTable.Point point) {
-        final int forks = point.held() + point.failed() + point.unclear();
-        final String count = point.word().equals("disputed") ? " (held in " + point.held() + " of " + forks + ')' : "";
         return (point.validity().isValid() ? "" : "INVALID, ")
-                + point.word()
-                + count
+                + point.outcome().label()
+                + (point.outcome() == SweepTable.Outcome.DISPUTED
+                        ? " (held in " + point.held() + " of " + point.forks() + ')'
+                        : "")
                 + (point.whys().isEmpty() ? "" : ": " + point.whys().get(0));
     }
 
@@ -127,7 +144,7 @@ final class SweepDocument {
         return String.format(Locale.ROOT, "%.0f %%", (edge.failedPerSecond() / edge.heldPerSecond() - 1) * 100);
     }
 
-    /** Rates have four digits, for the search tells them apart by a few percent. */
+    /** Uses four digits, because the probed rates differ by only a few percent. */
     static String rate(final double perSecond) {
         if (!Double.isFinite(perSecond)) {
             return Figures.NONE;
@@ -144,15 +161,19 @@ final class SweepDocument {
     private List<String> notes() {
         final List<String> notes = new ArrayList<>();
         for (final SweepTable.Curve curve : table.curves()) {
-            curve.doubts().forEach(doubt -> notes.add(curve.spec() + ": " + doubt));
+            final String name = curve.name() + ", " + curve.scenario();
+            curve.setup().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
             for (final SweepTable.Point point : curve.points()) {
-                final String at =
-                        curve.spec() + ", " + curve.messageBytes() + " B, at " + rate(point.ratePerSecond()) + "/s: ";
-                point.validity().reasons().forEach(reason -> notes.add(at + "INVALID: " + reason));
-                point.warmUpWarning().ifPresent(warning -> notes.add(at + warning));
+                point.validity().findings().stream()
+                        .filter(finding -> finding.invalidates() || finding.kind() == FindingKind.WARM_UP_UNSETTLED)
+                        .forEach(finding -> notes.add(name + ", at " + rate(point.ratePerSecond()) + "/s: "
+                                + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
             }
         }
-        table.run().manifest().leftOut().forEach(left -> notes.add("left out: " + left.spec() + ": " + left.reason()));
+        table.run()
+                .manifest()
+                .leftOut()
+                .forEach(left -> notes.add("not measured: " + left.spec() + ": " + left.reason()));
         table.run().problems().forEach(problem -> notes.add("unread: " + problem));
         return notes;
     }

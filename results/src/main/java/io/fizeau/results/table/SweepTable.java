@@ -1,95 +1,127 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.RowNames;
 import io.fizeau.results.document.Answer;
 import io.fizeau.results.document.Answer.Records;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
-import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportEntry;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
-import io.fizeau.results.validity.ValidityRules;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Latency against load: for each transport of a sweep a line for each rate that was offered, and the highest that holds.
+ * The result of a sweep: latency against offered load, and the highest sustainable rate.
  *
- * @param run what it was made from.
- * @param sweep what was looked for.
- * @param curves one for each transport and size.
+ * @param curves one for each variant, transport and scenario.
  */
 public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) implements Answer {
-    private static final String CSV_HEADER = "label,complete,transport,regime,message_bytes,variant,offered_per_s,"
-            + "sent_per_s,p50_ns,p99_ns,p999_ns,lateness_p99_ns,held,failed,unclear,holds,why,highest_held_per_s,"
-            + "lowest_failed_per_s,state,doubts,valid,reasons,basis";
+    private static final String CSV_HEADER =
+            "label,complete,variant,transport,wait_strategy,message_bytes,impair,params,"
+                    + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,held,failed,unclear,holds,why,"
+                    + "highest_held_per_s,lowest_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings,basis";
 
     private static final String RATE = "rate";
+    private static final Set<String> ALWAYS_NAMED = Set.of(Variant.PARAMETER, "transport", "messageBytes", "impair");
 
     /**
-     * One transport.
+     * The probes of one transport in one variant and scenario.
      *
-     * @param spec its spec string.
-     * @param title the transport, the size, the regime and what else differs between curves.
-     * @param regime spinning or blocking.
-     * @param messageBytes the size, as the parameter says it.
-     * @param variant what else differs; empty as a rule.
-     * @param edge where its highest sustainable rate lies.
-     * @param points by rising rate.
-     * @param doubts why it must not be believed, such as a conformance kit that did not pass.
+     * @param key the parameters without the rate. Its benchmark is empty.
+     * @param scenario the message size, the impairment and the other parameters that differ between curves.
+     * @param edges the result of the search in each part of the run; at least one.
+     * @param points in ascending order of rate, with the forks of all parts.
+     * @param setup the findings about the transport and the JVMs, which apply to all rates.
      */
     public record Curve(
-            String spec,
-            String title,
-            String regime,
-            String messageBytes,
-            String variant,
-            Manifest.Edge edge,
+            RowKey key,
+            String scenario,
+            String waitStrategy,
+            List<Manifest.Edge> edges,
             List<Point> points,
-            List<String> doubts) {
-        /**
-         * {@return the highest rate that held in all its forks and may be believed, in messages a second} The highest that the sweep
-         * found, or, where that one is invalid, the next below; 0 if there is none.
-         */
+            Validity setup) {
+        /** Returns the transport, after the variant if there is one. */
+        public String name() {
+            return Document.joined(": ", key.variant(), key.transport());
+        }
+
+        /** Returns whether a row is one of the probes. */
+        public boolean contains(final Row row) {
+            return withoutRate(row).equals(key.params());
+        }
+
+        /** Returns the result of the part that sustained the lowest rate. Unfinished parts count only if all are. */
+        public Manifest.Edge edge() {
+            return edges.stream()
+                    .min(Comparator.comparing(Manifest.Edge::isUnfinished)
+                            .thenComparingDouble(Manifest.Edge::heldPerSecond))
+                    .orElseThrow();
+        }
+
+        /** Returns whether one part sustained a rate at or above one that failed in another part. */
+        public boolean partsDisagree() {
+            return edges.stream()
+                    .anyMatch(one -> edges.stream().anyMatch(other -> one.heldPerSecond() >= other.failedPerSecond()));
+        }
+
+        /** Returns the highest sustained rate, or the next lower valid one if its probes are invalid; 0 if there is none. */
         public double highestPerSecond() {
+            final double held = edge().heldPerSecond();
+            if (points.stream()
+                    .noneMatch(point ->
+                            point.ratePerSecond() == held && !point.validity().isValid())) {
+                return held;
+            }
             return points.stream()
-                    .filter(point -> point.ratePerSecond() <= edge.heldPerSecond())
+                    .filter(point -> point.ratePerSecond() < held)
                     .filter(point ->
-                            point.word().equals(Point.HOLDS) && point.validity().isValid())
+                            point.outcome() == Outcome.HOLDS && point.validity().isValid())
                     .mapToDouble(Point::ratePerSecond)
                     .max()
                     .orElse(0);
         }
     }
 
+    /** Whether the forks at one rate sustained it. */
+    public enum Outcome {
+        /** All forks sustained it. */
+        HOLDS,
+        /** No fork sustained it. */
+        FAILS,
+        /** Some forks sustained it and others did not. */
+        DISPUTED,
+        /** Forks had too few samples for a decision. */
+        UNCLEAR;
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /**
-     * One offered rate. Summaries are over forks; a fork that did not keep the rate has no latency, for its queue grows for as long as
-     * one looks.
+     * One offered rate. Summaries are over forks. A fork that did not reach the rate has no latency.
      *
-     * @param ratePerSecond what was offered.
-     * @param achievedPerSecond what was sent.
-     * @param p50Ns the median response.
-     * @param p99Ns the 99th percentile, in the forks in which enough stands behind it.
-     * @param p999Ns the same for the 99.9th.
-     * @param latenessP99Ns how late the generator was.
-     * @param held in how many forks the rate held.
-     * @param failed in how many it did not.
-     * @param unclear in how many that could not be told.
-     * @param whys what failed or could not be told, each once.
-     * @param validity whether its forks may be believed, by the rules of a run.
-     * @param warmUpWarning present if forks were measured before they had settled.
+     * @param held the number of forks that sustained the rate.
+     * @param failed the number of forks that did not.
+     * @param unclear the number of forks without a decision.
+     * @param whys the distinct explanations of the failed and unclear forks.
      */
     public record Point(
             double ratePerSecond,
@@ -97,44 +129,45 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
             Summary p50Ns,
             Summary p99Ns,
             Summary p999Ns,
-            Summary latenessP99Ns,
+            Summary scheduleLagP99Ns,
             int held,
             int failed,
             int unclear,
             List<String> whys,
-            Validity validity,
-            Optional<String> warmUpWarning) {
-        static final String HOLDS = "holds";
-        static final String FAILS = "fails";
-
-        /** {@return one word about the rate: {@code holds}, {@code fails}, {@code disputed} or {@code unclear}} */
-        String word() {
+            Validity validity) {
+        /** Returns the combined outcome of the forks. */
+        public Outcome outcome() {
             if (held > 0) {
-                return failed + unclear == 0 ? HOLDS : failed == 0 ? "unclear" : "disputed";
+                return failed + unclear == 0 ? Outcome.HOLDS : failed == 0 ? Outcome.UNCLEAR : Outcome.DISPUTED;
             }
-            return failed > 0 && unclear == 0 ? FAILS : "unclear";
+            return failed > 0 && unclear == 0 ? Outcome.FAILS : Outcome.UNCLEAR;
+        }
+
+        /** Returns the number of forks that count. */
+        public int forks() {
+            return held + failed + unclear;
         }
     }
 
-    /** {@return whether a sustainable rate that may be believed was found for each transport, all of which passed the kit} */
+    /** Returns whether the sweep is complete and found a valid sustainable rate for each curve. */
     public boolean isValid() {
         return run.manifest().complete()
-                && curves.stream().allMatch(curve -> curve.doubts().isEmpty() && curve.highestPerSecond() > 0);
+                && curves.stream().allMatch(curve -> curve.setup().isValid() && curve.highestPerSecond() > 0);
     }
 
-    /**
-     * {@return the table of a sweep}
-     *
-     * @param run a run whose manifest says that it was a sweep.
-     */
+    /** Returns the table of a run; throws {@link java.util.NoSuchElementException} if it is not a sweep. */
     public static SweepTable of(final Run run) {
         final Manifest.Sweep sweep = run.manifest().sweep().orElseThrow();
-        final Set<String> differing = SuiteLines.differing(
-                sweep.edges().stream().map(Manifest.Edge::params).toList(), Set.of());
+        final Map<Map<String, String>, List<Manifest.Edge>> edges = sweep.edges().stream()
+                .collect(Collectors.groupingBy(Manifest.Edge::params, LinkedHashMap::new, Collectors.toList()));
+        final Set<String> differing = RowNames.differing(List.copyOf(edges.keySet()));
+        differing.removeAll(ALWAYS_NAMED);
         return new SweepTable(
                 run,
                 sweep,
-                sweep.edges().stream().map(edge -> curve(run, edge, differing)).toList());
+                edges.values().stream()
+                        .map(ofCurve -> curve(run, ofCurve, differing))
+                        .toList());
     }
 
     @Override
@@ -144,10 +177,8 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
 
     @Override
     public Fields data() {
-        final Map<String, String> headlines = new LinkedHashMap<>();
-        document(false).facts().forEach(fact -> headlines.put(fact.name(), fact.text()));
         return new Fields()
-                .with("schema", "fizeau.sweep/1")
+                .with("schema", "fizeau.sweep/2")
                 .with("run", run.location())
                 .with("label", run.manifest().label())
                 .with("topology", run.manifest().topology())
@@ -156,34 +187,47 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
                 .with("slo", sweep.slo())
                 .with("precision", sweep.precision())
                 .with("repeats", sweep.repeats())
-                .with("headlines", headlines)
+                .with("curves", curves.stream().map(SweepTable::json).toList());
+    }
+
+    private static Fields json(final Curve curve) {
+        return fields(curve)
+                .with("summary", SweepDocument.highest(curve))
+                .with(curve.setup().fields())
                 .with(
-                        "curves",
-                        curves.stream()
-                                .map(curve -> data(curve)
-                                        .with(
-                                                "points",
-                                                curve.points().stream()
-                                                        .map(SweepTable::data)
-                                                        .toList()))
+                        "edges",
+                        curve.edges().stream()
+                                .map(edge -> new Fields()
+                                        .with("part", edge.part())
+                                        .with("heldPerSecond", edge.heldPerSecond())
+                                        .with("failedPerSecond", edge.failedPerSecond())
+                                        .with("state", edge.state())
+                                        .with("generatorLimited", edge.isGeneratorLimited()))
+                                .toList())
+                .with(
+                        "points",
+                        curve.points().stream()
+                                .map(point ->
+                                        fields(point).with(point.validity().fields()))
                                 .toList());
     }
 
-    private static Fields data(final Curve curve) {
+    private static Fields fields(final Curve curve) {
         return new Fields()
-                .with("transport", curve.spec())
-                .with("regime", curve.regime())
-                .with("messageBytes", curve.messageBytes())
-                .with("variant", curve.variant())
+                .with("variant", curve.key().variant())
+                .with("transport", curve.key().transport())
+                .with("waitStrategy", curve.waitStrategy())
+                .with("messageBytes", curve.key().number("messageBytes"))
+                .with("impair", curve.key().param("impair"))
+                .with("params", curve.key().params())
                 .with("highestHeldPerSecond", curve.highestPerSecond())
-                .with("heldInTheSweepPerSecond", curve.edge().heldPerSecond())
                 .with("lowestFailedPerSecond", curve.edge().failedPerSecond())
                 .with("state", curve.edge().state())
-                .with("said", SweepDocument.edge(curve))
-                .with("doubts", curve.doubts());
+                .with("parts", curve.edges().size())
+                .with("partsDisagree", curve.partsDisagree());
     }
 
-    private static Fields data(final Point point) {
+    private static Fields fields(final Point point) {
         return new Fields()
                 .with("offeredPerSecond", point.ratePerSecond())
                 .with("sentPerSecond", point.achievedPerSecond())
@@ -191,15 +235,12 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
                 .with("p50Ns", point.p50Ns())
                 .with("p99Ns", point.p99Ns())
                 .with("p999Ns", point.p999Ns())
-                .with("latenessP99Ns", point.latenessP99Ns())
+                .with("scheduleLagP99Ns", point.scheduleLagP99Ns())
                 .with("held", point.held())
                 .with("failed", point.failed())
                 .with("unclear", point.unclear())
-                .with("holds", point.word())
-                .with("whys", point.whys())
-                .with("valid", point.validity().isValid())
-                .with("reasons", point.validity().reasons())
-                .with("remarks", point.validity().remarks());
+                .with("holds", point.outcome().label())
+                .with("why", point.whys());
     }
 
     @Override
@@ -212,50 +253,46 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
     }
 
     private Fields record(final Curve curve, final Point point) {
-        return data(curve)
-                .with(data(point))
+        final Validity validity =
+                new Validity(Stream.concat(curve.setup().findings().stream(), point.validity().findings().stream())
+                        .toList());
+        return fields(curve)
+                .with(fields(point))
                 .columns()
+                .with(validity.columns())
                 .with("label", run.manifest().label())
-                .with("complete", run.manifest().complete())
-                .with("why", point.whys());
+                .with("complete", run.manifest().complete());
     }
 
-    private static Curve curve(final Run run, final Manifest.Edge edge, final Set<String> differing) {
-        final String spec = edge.params().getOrDefault("transport", "");
-        final String bytes = edge.params().getOrDefault("messageBytes", "");
-        final Optional<TransportEntry> transport = run.manifest().transport(spec);
-        final String regime = transport.map(TransportEntry::regime).orElse("regime unknown");
-        final String variant = SuiteLines.named(differing, edge.params(), " ");
+    private static Curve curve(final Run run, final List<Manifest.Edge> edges, final Set<String> differing) {
+        final RowKey key = new RowKey("", edges.get(0).params());
+        final List<Row> rows = run.rows().stream()
+                .filter(row -> withoutRate(row).equals(key.params()))
+                .sorted(Comparator.comparingDouble(row -> row.key().number(RATE)))
+                .toList();
         return new Curve(
-                spec,
-                Document.joined(", ", spec, bytes + " B", regime, variant),
-                regime,
-                bytes,
-                variant,
-                edge,
-                run.rows().stream()
-                        .filter(row -> OpenLoopMetrics.isOpenLoop(row)
-                                && withoutRate(row).equals(edge.params()))
-                        .map(row -> point(run, row))
-                        .sorted(Comparator.comparingDouble(Point::ratePerSecond))
-                        .toList(),
-                transport.map(SweepTable::doubts).orElse(List.of("the manifest does not name this transport")));
+                key,
+                Document.joined(
+                        ", ",
+                        key.param("messageBytes") + " B",
+                        key.param("impair"),
+                        differing.stream()
+                                .map(name -> name + '=' + key.param(name))
+                                .collect(Collectors.joining(" "))),
+                run.transport(key).map(TransportEntry::regime).orElse(""),
+                edges,
+                rows.stream().map(row -> point(run, row)).toList(),
+                new Validity(rows.stream()
+                        .flatMap(row -> Validity.of(run, row).findings().stream())
+                        .filter(finding -> finding.kind().group() == FindingKind.Group.SETUP)
+                        .distinct()
+                        .toList()));
     }
 
-    private static List<String> doubts(final TransportEntry transport) {
-        return transport.kit().passed()
-                ? List.of()
-                : List.of("INVALID: " + transport.kit().text());
-    }
-
-    /**
-     * Whether a rate held was decided while the sweep ran, for the next rate followed from it; it stands in the notes of each fork, and is
-     * not decided here a second time.
-     */
+    /** Uses the decisions that the search made and recorded in the notes of each fork. */
     private static Point point(final Run run, final Row row) {
-        final int held = count(row, "holds");
-        final int failed = count(row, "fails");
-        final int unclear = count(row, "unclear");
+        final int held = count(row, Outcome.HOLDS);
+        final int unclear = count(row, Outcome.UNCLEAR);
         return new Point(
                 row.key().number(RATE),
                 ForkMetrics.over(row, ForkMetrics::perSecond),
@@ -264,15 +301,23 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
                 latency(row, "response", "p99.9"),
                 latency(row, "lateness", "p99"),
                 held,
-                failed,
+                count(row, Outcome.FAILS),
                 unclear,
                 row.forks().stream()
                         .map(fork -> fork.note("sweepWhy"))
                         .filter(why -> !why.isEmpty())
                         .distinct()
                         .toList(),
-                Validity.of(run, row, ValidityRules.ofSweep(held + unclear == 0)),
-                WarmUpMetrics.warning(row.okForks()));
+                Validity.of(run, row).only(kind -> isRelevant(kind, held + unclear == 0)));
+    }
+
+    /** The search reports why a rate failed. Only a contribution of the host, the link or the harness is added then. */
+    private static boolean isRelevant(final FindingKind kind, final boolean hasFailed) {
+        return switch (kind.group()) {
+            case INVARIANT, CPU, NOISE, LINK -> true;
+            case SETUP -> false;
+            default -> !hasFailed || kind == FindingKind.WARM_UP_UNSETTLED;
+        };
     }
 
     private static Summary latency(final Row row, final String latency, final String point) {
@@ -282,9 +327,9 @@ public record SweepTable(Run run, Manifest.Sweep sweep, List<Curve> curves) impl
                         .where(fork -> !fork.note("sweepRateKept").equals("false")));
     }
 
-    private static int count(final Row row, final String verdict) {
+    private static int count(final Row row, final Outcome outcome) {
         return (int) row.forks().stream()
-                .filter(fork -> fork.note("sweep").equals(verdict))
+                .filter(fork -> fork.note("sweep").equals(outcome.label()))
                 .count();
     }
 

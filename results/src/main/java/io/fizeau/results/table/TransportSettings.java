@@ -1,41 +1,35 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Presents the effective settings and threads that transports reported. Older runs have none. Stateless. */
 final class TransportSettings {
-    /** The name of the client's batch size among the values of a line. */
-    static final String BATCH_BYTES = "batchBytes";
-
     private static final List<String> ENDS = List.of("client", "server");
 
     private TransportSettings() {}
 
-    /** Returns the client's batch size, or NaN if it reported none. */
-    static double batchBytes(final ForkResult fork) {
-        final String note = fork.note("clientBatchBytes");
-        return note.matches("\\d{1,10}") ? Double.parseDouble(note) : Double.NaN;
-    }
-
-    static String sizeText(final Summary bytes) {
-        return bytes.isPresent() ? Math.round(bytes.median()) + " B" : Figures.NONE;
-    }
-
-    /** Returns the driver threading modes, and a warning for each table and message size whose rows differ in batch size. */
-    static List<Fact> summary(final RunTable table) {
-        final String drivers = table.run().rows().stream()
+    /** Returns the driver threading modes, and a warning for each scenario whose rows differ in batch size. */
+    static List<Fact> summary(final RunEvaluation evaluation) {
+        final String drivers = evaluation.run().rows().stream()
                 .flatMap(row -> row.okForks().stream()
                         .filter(fork -> !fork.note("clientDriver").isEmpty())
-                        .map(fork -> row.key().transport() + ": " + driver(fork)))
+                        .map(fork -> (row.key().variant().isEmpty()
+                                        ? row.key().transport()
+                                        : row.key().variant()) + ": " + driver(fork)))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining("; "));
@@ -43,22 +37,32 @@ final class TransportSettings {
         if (!drivers.isEmpty()) {
             facts.add(new Fact("driver", "Threading mode of " + drivers + '.'));
         }
-        table.lines().stream()
-                .filter(line -> line.value(BATCH_BYTES).isPresent())
-                .collect(Collectors.groupingBy(
-                        line -> List.of(line.suite().columns(), line.messageBytes()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()
-                .stream()
-                .filter(lines -> lines.stream()
-                                .map(line -> line.value(BATCH_BYTES).median())
-                                .distinct()
-                                .count()
-                        > 1)
-                .map(TransportSettings::unequalBatches)
+        evaluation.scenarios().stream()
+                .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
+                .flatMap(scenario -> unequalBatches(evaluation, scenario).stream())
+                .distinct()
                 .forEach(facts::add);
         return facts;
+    }
+
+    private static Optional<Fact> unequalBatches(final RunEvaluation evaluation, final Scenario scenario) {
+        final Map<String, String> sizes = new LinkedHashMap<>();
+        for (final Scenario.Member member : RunDocument.withoutFloors(scenario)) {
+            final MetricValue size = evaluation.value(member, Metrics.BATCH_SIZE);
+            if (size.isPresent()) {
+                sizes.put(member.name(), size.text());
+            }
+        }
+        return Set.copyOf(sizes.values()).size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        new Fact(
+                                "batch",
+                                "Throughput was measured at different batch sizes: "
+                                        + sizes.entrySet().stream()
+                                                .map(size -> size.getKey() + ' ' + size.getValue())
+                                                .collect(Collectors.joining(", "))
+                                        + ". For a fair comparison, gatherBytes and the message size must not exceed the smallest."));
     }
 
     /** Returns the settings and threads of client and server, once for each distinct value among a row's forks. */
@@ -82,16 +86,5 @@ final class TransportSettings {
                 ENDS.stream().allMatch(end -> fork.note(end + "DriverUnpinned").isEmpty());
         return (server.isEmpty() || server.equals(client) ? client : "client " + client + ", server " + server)
                 + (isPinned ? "" : " (threads not pinned)");
-    }
-
-    private static Fact unequalBatches(final List<SuiteLine> lines) {
-        return new Fact(
-                "batch",
-                "Throughput was measured at different batch sizes: "
-                        + lines.stream()
-                                .map(line -> line.transport() + ' ' + sizeText(line.value(BATCH_BYTES)))
-                                .distinct()
-                                .collect(Collectors.joining(", "))
-                        + ". For a fair comparison, gatherBytes and the message size must not exceed the smallest.");
     }
 }

@@ -1,123 +1,109 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.document.Figures;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkResult.ForkNoise;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportEntry;
-import io.fizeau.results.validity.Validity.Finding;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link ValidityRules} say about the machine: noise while a row was measured, and too few processors for it. Stateless. */
+/** Checks the host: noise during the measurement, and spinning threads that compete for CPUs. */
 final class MachineRules {
-    /** Of the time between two readings, what a hypervisor may give to others of any one processor. */
-    static final double MAX_STEAL_SHARE = 0.01;
-    /** Steal comes in ticks of this length, and a single one may be all but empty. */
-    static final double STEAL_TICK_MS = 10;
-    /** How much too late a thread may wake that sleeps 1 ms. */
-    static final double MAX_HICCUP_MS = 10;
-    /** Of the time between two readings, what garbage collection or safepoints may take in either process. */
-    static final double MAX_PAUSE_SHARE = 0.01;
+    /** The tolerated CPU steal on any one CPU, as a fraction of an iteration. */
+    private static final double MAX_STEAL_FRACTION = 0.01;
+    /** The resolution of the kernel's steal counter. A single tick is not significant. */
+    private static final double STEAL_TICK_MS = 10;
+    /** The tolerated wake-up delay of a thread that sleeps for 1 ms. */
+    private static final double MAX_HICCUP_MS = 10;
+    /** The tolerated GC or safepoint time of either process, as a fraction of an iteration. */
+    private static final double MAX_PAUSE_FRACTION = 0.01;
 
+    private static final double NS_PER_MS = 1e6;
     private static final Pattern RANGES = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
     private static final String SPIN = "spin";
 
     private MachineRules() {}
 
-    /** Noise is a warning: it moves the tail of a row, and hardly its median. */
+    /** Noise is only a warning, because it affects tail latency but hardly the median. */
     static Stream<Finding> noise(final Run run, final Row row) {
         final boolean isDatagrams = isOverDatagrams(run, row);
-        final List<Map<String, Double>> forks = row.okForks().stream()
+        final Map<NoiseSource, DoubleSummaryStatistics> sources = new LinkedHashMap<>();
+        final List<ForkNoise> forks = row.okForks().stream()
                 .map(ForkResult::noise)
                 .filter(noise -> !noise.iterations().isEmpty())
-                .map(noise -> tripped(noise, isDatagrams))
                 .toList();
-        if (forks.stream().allMatch(Map::isEmpty)) {
-            return Stream.empty();
+        for (final ForkNoise fork : forks) {
+            final Map<NoiseSource, Double> maxima = new LinkedHashMap<>();
+            fork.iterations().forEach(iteration -> addHostNoise(maxima, iteration, isDatagrams));
+            maxima.forEach((source, max) -> sources.computeIfAbsent(source, key -> new DoubleSummaryStatistics())
+                    .accept(max));
         }
-        final Map<String, DoubleSummaryStatistics> gates = new LinkedHashMap<>();
-        forks.forEach(
-                fork -> fork.forEach((text, worst) -> gates.computeIfAbsent(text, key -> new DoubleSummaryStatistics())
-                        .accept(worst)));
-        final String text = gates.entrySet().stream()
-                .map(gate -> String.format(
-                                Locale.ROOT, gate.getKey(), gate.getValue().getMax()) + " in "
-                        + gate.getValue().getCount() + " of " + Figures.counted(forks.size(), "fork"))
-                .collect(Collectors.joining("; "));
-        return Stream.of(new Finding(false, "noise: " + text));
+        return sources.entrySet().stream().map(entry -> entry.getKey().finding(entry.getValue(), forks.size()));
     }
 
-    /** The limits that a fork passed, as texts with a place for the greatest value. */
-    private static Map<String, Double> tripped(final ForkNoise noise, final boolean isDatagrams) {
-        final Map<String, Double> worst = new LinkedHashMap<>();
-        noise.iterations().forEach(iteration -> addTripped(worst, iteration, isDatagrams));
-        return worst;
+    /** The process is empty for noise of the host. */
+    private record NoiseSource(FindingKind kind, String process) {
+        Finding finding(final DoubleSummaryStatistics maxima, final int forks) {
+            return process.isEmpty()
+                    ? Finding.warning(kind, maxima.getMax(), maxima.getCount(), forks)
+                    : Finding.warning(kind, maxima.getMax(), process, maxima.getCount(), forks);
+        }
     }
 
-    private static void addTripped(
-            final Map<String, Double> worst, final ForkNoise.Iteration iteration, final boolean isDatagrams) {
-        final double steal = iteration.host().getOrDefault("steal", 0.0);
-        if (steal > Math.max(STEAL_TICK_MS, MAX_STEAL_SHARE * iteration.durationMs())) {
-            worst.merge("steal up to %.1f %% of a processor's time", 100 * steal / iteration.durationMs(), Math::max);
+    private static void addHostNoise(
+            final Map<NoiseSource, Double> maxima, final ForkNoise.Iteration iteration, final boolean isDatagrams) {
+        final double stealMs = iteration.host().getOrDefault("steal", 0.0);
+        if (stealMs > Math.max(STEAL_TICK_MS, MAX_STEAL_FRACTION * iteration.durationMs())) {
+            maxima.merge(new NoiseSource(FindingKind.CPU_STEAL, ""), stealMs / iteration.durationMs(), Math::max);
         }
-        if (isDatagrams) {
-            final double drops = iteration.host().getOrDefault("udp.drops", 0.0)
-                    + iteration.host().getOrDefault("softnet.drops", 0.0);
-            if (drops > 0) {
-                worst.merge("the host dropped up to %.0f datagrams", drops, Math::max);
-            }
+        final double drops = iteration.host().getOrDefault("udp.drops", 0.0)
+                + iteration.host().getOrDefault("softnet.drops", 0.0);
+        if (isDatagrams && drops > 0) {
+            maxima.merge(new NoiseSource(FindingKind.HOST_DROPS, ""), drops, Math::max);
         }
-        addTripped(worst, "client", iteration.fork(), iteration.durationMs());
-        addTripped(worst, "server", iteration.server(), iteration.durationMs());
+        addProcessNoise(maxima, "client", iteration.fork(), iteration.durationMs());
+        addProcessNoise(maxima, "server", iteration.server(), iteration.durationMs());
     }
 
-    private static void addTripped(
-            final Map<String, Double> worst,
-            final String end,
-            final Map<String, Double> figures,
+    private static void addProcessNoise(
+            final Map<NoiseSource, Double> maxima,
+            final String process,
+            final Map<String, Double> metrics,
             final double durationMs) {
-        final double hiccup = figures.getOrDefault("hiccup.max", 0.0);
-        if (hiccup > MAX_HICCUP_MS) {
-            worst.merge("a hiccup of up to %.0f ms in the " + end, hiccup, Math::max);
+        final double hiccupMs = metrics.getOrDefault("hiccup.max", 0.0);
+        if (hiccupMs > MAX_HICCUP_MS) {
+            maxima.merge(new NoiseSource(FindingKind.HICCUP, process), hiccupMs * NS_PER_MS, Math::max);
         }
-        // A collection stands still at a safepoint as a rule: the two are not added.
-        final double pause = Math.max(figures.getOrDefault("gc", 0.0), figures.getOrDefault("safepoint", 0.0));
-        if (pause > MAX_PAUSE_SHARE * durationMs) {
-            worst.merge(
-                    "up to %.1f %% of the time in pauses of the " + end + "'s JVM",
-                    100 * pause / durationMs,
-                    Math::max);
+        // GC pauses are usually safepoints too, so the two times overlap.
+        final double pauseMs = Math.max(metrics.getOrDefault("gc", 0.0), metrics.getOrDefault("safepoint", 0.0));
+        if (pauseMs > MAX_PAUSE_FRACTION * durationMs) {
+            maxima.merge(new NoiseSource(FindingKind.JVM_PAUSES, process), pauseMs / durationMs, Math::max);
         }
     }
 
-    /** As the manifest says of the transport; of a hand-written loop, as its name does, whose parts are separated by dashes. */
+    /** Uses the metadata of the transport, or the name of a hand-written baseline loop. */
     private static boolean isOverDatagrams(final Run run, final Row row) {
         final String transport = row.key().transport().isEmpty()
                 ? row.key().param("loop")
                 : row.key().transport();
-        final Optional<TransportEntry> entry = run.manifest().transport(transport);
+        final Optional<TransportEntry> entry =
+                run.transport(row.key()).or(() -> run.manifest().transport(transport));
         if (entry.isPresent()) {
             return entry.get().datagrams();
         }
         return Arrays.asList(transport.split("[^a-z0-9]+", -1)).contains("udp");
     }
 
-    /**
-     * More threads that spin than processors they may use, or two of them on one: one then waits for the other's time slice to
-     * end, which takes milliseconds, and the row measures the scheduler.
-     */
+    /** Spinning threads that share a CPU wait for time slices of milliseconds, so the row measures the scheduler. */
     static Stream<Finding> spinningThreads(final Run run, final Row row) {
         return row.okForks().stream()
                 .map(ForkResult::entry)
@@ -130,58 +116,56 @@ final class MachineRules {
         final Map<String, Integer> spinning = new LinkedHashMap<>();
         if (SPIN.equals(notes.get("clientWaits"))) {
             final int threads = Math.max(1, number(notes.get("clientThreads")));
-            spinning.put(threads == 1 ? "the measuring one" : threads + " measuring ones", threads);
+            spinning.put("client", threads);
         }
         final int receivers = number(notes.get("clientReceivers"));
         if (receivers > 0 && SPIN.equals(notes.get("clientReceiversWait"))) {
-            spinning.put(receivers == 1 ? "the receiving one" : receivers + " receiving ones", receivers);
+            spinning.put("receiver", receivers);
         }
         if (SPIN.equals(notes.get("clientTransportWaits"))) {
-            spinning.put("the client transport's own", 1);
+            spinning.put("client transport", 1);
         }
-        // A server that was started elsewhere notes nothing here, and may be on another host.
+        // An external server reports no notes and may be on another host.
         if (SPIN.equals(notes.get("serverWaits"))) {
-            spinning.put(
-                    "own".equals(notes.get("serverDriving")) ? "the server transport's own" : "the serving one", 1);
+            spinning.put("own".equals(notes.get("serverDriving")) ? "server transport" : "server", 1);
         }
         addDriver(spinning, "client", notes);
         addDriver(spinning, "server", notes);
         final int count = spinning.values().stream().mapToInt(Integer::intValue).sum();
-        final int processors = processors(notes.getOrDefault("allowedCpus", ""));
-        if (processors > 0 && count > processors) {
-            return Stream.of(
-                    Finding.invalid(count + " threads spin (" + String.join(", ", spinning.keySet()) + ") and only "
-                            + (processors == 1 ? "1 processor is" : processors + " processors are") + " allowed"));
+        final int cpus = cpuCount(notes.getOrDefault("allowedCpus", ""));
+        if (cpus > 0 && count > cpus) {
+            final List<String> roles = spinning.entrySet().stream()
+                    .map(role -> role.getValue() + " " + role.getKey())
+                    .toList();
+            return Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, String.join(", ", roles), cpus));
         }
-        final Stream<Finding> uncounted = "external".equals(notes.get("clientDriver"))
-                        || "external".equals(notes.get("serverDriver"))
-                ? Stream.of(new Finding(
-                        false,
-                        "the media driver is a process of its own: its threads are not counted among those that spin"))
-                : Stream.empty();
+        final Stream<Finding> uncounted =
+                "external".equals(notes.get("clientDriver")) || "external".equals(notes.get("serverDriver"))
+                        ? Stream.of(Finding.warning(FindingKind.EXTERNAL_DRIVER))
+                        : Stream.empty();
         final String client = notes.getOrDefault("clientCpu", "");
         final boolean isShared = client.matches("\\d+") && client.equals(notes.get("serverCpu"));
         return isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))
-                ? Stream.of(Finding.invalid("the measuring and the serving thread both spin on processor " + client))
+                ? Stream.of(Finding.invalid(FindingKind.CPU_SHARED, client))
                 : uncounted;
     }
 
-    /** The threads of an embedded media driver, beside those of the transport's node. */
+    /** Adds the threads of an embedded media driver. */
     private static void addDriver(
             final Map<String, Integer> spinning, final String end, final Map<String, String> notes) {
         final int threads = number(notes.get(end + "DriverSpins"));
         if (threads > 0) {
-            spinning.put(threads + " of the " + end + "'s media driver", threads);
+            spinning.put(end + " media driver", threads);
         }
     }
 
-    /** What a note of a count says; 0 if there is none. */
+    /** Parses a count; returns 0 if the note is absent or malformed. */
     private static int number(final @Nullable String note) {
         return note == null || !note.matches("\\d{1,5}") ? 0 : Integer.parseInt(note);
     }
 
-    /** How many there are in a list such as {@code 0-3,8}; 0 if it is no such list. */
-    private static int processors(final String list) {
+    /** Counts the CPUs in a list such as {@code 0-3,8}; returns 0 if it is malformed. */
+    private static int cpuCount(final String list) {
         if (!RANGES.matcher(list).matches()) {
             return 0;
         }

@@ -1,72 +1,86 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.document.Fields;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
- * Whether a row may be believed. An invalid row keeps its numbers and is shown with its reasons, but it takes part in no
- * comparison.
+ * The findings about a row. An invalid row keeps its values and is shown with its reasons, but is excluded from
+ * comparisons.
  *
- * @param reasons why it is invalid; empty for a valid row.
- * @param remarks what a reader should know all the same.
+ * @param findings the most fundamental first.
  */
-public record Validity(List<String> reasons, List<String> remarks) {
-    /** {@return what {@link ValidityRules#of} say of a row that stands by itself} */
+public record Validity(List<Finding> findings) {
+    /** Copies the list. */
+    public Validity {
+        findings = List.copyOf(findings);
+    }
+
+    /** Applies all rules to a row of the run. Accepts any run that could be read, however incomplete. */
     public static Validity of(final Run run, final Row row) {
-        return of(run, row, ValidityRules.of(run));
+        return new Validity(ValidityRules.findings(run, row));
     }
 
-    /**
-     * {@return what the rules say together}
-     *
-     * @param run the whole run.
-     * @param row one of its rows.
-     * @param rules for example {@link ValidityRules#standard()}.
-     */
-    public static Validity of(final Run run, final Row row, final List<ValidityRule> rules) {
-        final List<Finding> findings =
-                rules.stream().flatMap(rule -> rule.check(run, row)).toList();
-        return new Validity(
-                findings.stream()
-                        .filter(Finding::invalidates)
-                        .map(Finding::text)
-                        .toList(),
-                findings.stream()
-                        .filter(f -> !f.invalidates())
-                        .map(Finding::text)
-                        .toList());
-    }
-
-    /** {@return true if no rule objects} */
+    /** Returns whether no finding invalidates the row. */
     public boolean isValid() {
-        return reasons.isEmpty();
+        return firstReason().isEmpty();
     }
 
-    /**
-     * What a rule found about a row.
-     *
-     * @param invalidates true if the row must not be believed; false if a reader should merely know.
-     * @param text one line, without the row's name.
-     */
-    public record Finding(boolean invalidates, String text) {
-        static Finding invalid(final String text) {
-            return new Finding(true, text);
-        }
+    /** Returns the most fundamental reason why the row is invalid, or empty if it is valid. */
+    public Optional<Finding> firstReason() {
+        return findings.stream().filter(Finding::invalidates).findFirst();
     }
 
-    /** One thing that can be wrong with a row. */
-    @FunctionalInterface
-    public interface ValidityRule {
-        /**
-         * Looks at one row.
-         *
-         * @param run the whole run, for what the row's neighbours and the manifest say.
-         * @param row one of its rows.
-         * @return what it found; empty if nothing.
-         * @implSpec Must cope with any run that could be read, however little of it is there, and change nothing.
-         */
-        Stream<Finding> check(Run run, Row row);
+    /** Returns whether there is a finding of this kind, of any severity. */
+    public boolean has(final FindingKind kind) {
+        return findings.stream().anyMatch(finding -> finding.kind() == kind);
+    }
+
+    /** Returns the validity that results from the findings of the selected kinds alone. */
+    public Validity only(final Predicate<FindingKind> isIncluded) {
+        return new Validity(findings.stream()
+                .filter(finding -> isIncluded.test(finding.kind()))
+                .toList());
+    }
+
+    /** Returns the texts of the findings that invalidate the row. */
+    public List<String> reasons() {
+        return texts(Finding.Severity.INVALID);
+    }
+
+    /** Returns the texts of the warnings. */
+    public List<String> warnings() {
+        return texts(Finding.Severity.WARNING);
+    }
+
+    /** Returns the distinct kinds of the findings. */
+    public List<FindingKind> kinds() {
+        return findings.stream().map(Finding::kind).distinct().toList();
+    }
+
+    /** Returns the JSON fields {@code valid} and {@code findings}. */
+    public Fields fields() {
+        return new Fields()
+                .with("valid", isValid())
+                .with("findings", findings.stream().map(Finding::fields).toList());
+    }
+
+    /** Returns the CSV columns {@code valid}, {@code findings} (the kinds), {@code reasons} and {@code warnings}. */
+    public Fields columns() {
+        return new Fields()
+                .with("valid", isValid())
+                .with("findings", kinds())
+                .with("reasons", reasons())
+                .with("warnings", warnings());
+    }
+
+    private List<String> texts(final Finding.Severity severity) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == severity)
+                .map(Finding::text)
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.document.Figures;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
@@ -11,123 +10,89 @@ import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
+import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TransportEntry;
-import io.fizeau.results.validity.OpenLoopRules.LinkRules;
-import io.fizeau.results.validity.Validity.Finding;
-import io.fizeau.results.validity.Validity.ValidityRule;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The one place that says when a row is invalid. A new rule is a method here and a line in {@link #standard()}. Stateless.
- */
-public final class ValidityRules {
-    /** Fewer iterations than this in a fork, and its halves say nothing about steadiness. */
-    public static final int STEADY_MIN_ITERATIONS = 6;
-    /** The halves of a steady fork differ by less than this factor. */
-    public static final double STEADY_FACTOR = 1.20;
-    /** What more than this share of the forks shows is the row's, and no episode of the machine. */
-    static final double MANY_FORKS = 0.25;
+/** The rules that produce the findings about a row. Stateless. */
+final class ValidityRules {
+    /** A problem in a larger fraction of the forks invalidates the row. A rarer one is attributed to the host. */
+    static final double MAX_AFFECTED_FRACTION = 0.25;
 
-    /** What is asked of the forks that there are. */
-    private static final List<ValidityRule> OF_FORKS = List.of(
+    /** The halves of a fork are compared only if it has this many iterations. */
+    private static final int STEADY_MIN_ITERATIONS = 6;
+    /** The halves of a steady fork differ by less than this factor. */
+    private static final double STEADY_FACTOR = 1.20;
+
+    private static final List<BiFunction<Run, Row, Stream<Finding>>> RULES = List.of(
+            ValidityRules::availability,
+            ValidityRules::conformance,
+            ValidityRules::jvms,
+            ValidityRules::failedForks,
+            ValidityRules::missingForks,
             ValidityRules::content,
-            Invariant::findings,
+            Invariants::findings,
             ValidityRules::iterations,
             ValidityRules::losses,
-            LinkRules::verdict,
-            OpenLoopRules::rate,
-            OpenLoopRules::generator,
-            OpenLoopRules::ledger,
+            LinkRules::findings,
+            OpenLoopRules::findings,
             MachineRules::spinningThreads,
             MachineRules::noise,
-            TailWarning::findings,
+            TailRules::findings,
+            ValidityRules::slicing,
             ValidityRules::warmUp,
             ValidityRules::steadiness);
 
     private ValidityRules() {}
 
-    /** {@return the rules that every table applies, the gravest first} */
-    public static List<ValidityRule> standard() {
-        return before(
-                OF_FORKS,
-                ValidityRules::availability,
-                ValidityRules::conformance,
-                ValidityRules::failedForks,
-                ValidityRules::missingForks);
-    }
-
-    /**
-     * {@return the rules for the forks of one rate of a sweep} Steps have no rounds to be missing in, and what is said of the transport
-     * is said once for all its rates. Of a rate that failed, why it did is what the sweep says; what is left is whether the machine
-     * had a part in it.
-     *
-     * @param failed whether the sweep found that the rate did not hold in any fork.
-     */
-    public static List<ValidityRule> ofSweep(final boolean failed) {
-        return failed
-                ? List.of(Invariant::findings, MachineRules::spinningThreads, MachineRules::noise)
-                : before(OF_FORKS, ValidityRules::failedForks);
-    }
-
-    /**
-     * {@return the rules for a row that stands by itself, in a store or a file: {@link #standard()}, but for a sweep without the one about
-     * rounds, of which its steps have none} A rate that was not reached is invalid here as in any open loop.
-     *
-     * @param run whose rows are judged.
-     */
-    public static List<ValidityRule> of(final Run run) {
-        return run.manifest().sweep().isEmpty()
-                ? standard()
-                : before(ofSweep(false), ValidityRules::availability, ValidityRules::conformance);
-    }
-
-    /**
-     * {@return the rules for a row whose rate was not reached in any fork} That it was not is the answer then, with what follows from it:
-     * lost and late messages; what is left is whether it is the transport's.
-     *
-     * @param run whose row is judged.
-     */
-    public static List<ValidityRule> ofMissedRate(final Run run) {
-        final List<ValidityRule> rules = List.of(
-                ValidityRules::availability,
-                ValidityRules::conformance,
-                ValidityRules::failedForks,
-                Invariant::findings,
-                LinkRules::verdict,
-                OpenLoopRules::generator,
-                MachineRules::spinningThreads,
-                MachineRules::noise);
-        return run.manifest().sweep().isEmpty() ? before(rules, ValidityRules::missingForks) : rules;
-    }
-
-    private static List<ValidityRule> before(final List<ValidityRule> last, final ValidityRule... first) {
-        return Stream.concat(Stream.of(first), last.stream()).toList();
+    /** Returns the findings, the most fundamental first. */
+    static List<Finding> findings(final Run run, final Row row) {
+        return RULES.stream().flatMap(rule -> rule.apply(run, row)).toList();
     }
 
     private static Stream<Finding> availability(final Run run, final Row row) {
         return run.transport(row.key()).stream()
-                .filter(t -> !t.available())
-                .map(t -> Finding.invalid("the transport cannot run here: " + t.reason()));
+                .filter(transport -> !transport.available())
+                .map(transport -> Finding.invalid(FindingKind.TRANSPORT_UNAVAILABLE, orUnknown(transport.reason())));
     }
 
-    /** Numbers count only for a transport that keeps its promises. */
     private static Stream<Finding> conformance(final Run run, final Row row) {
-        final String spec = row.key().transport();
-        if (spec.isEmpty() || !run.hasManifest()) {
+        if (row.key().transport().isEmpty() || !run.hasManifest()) {
             return Stream.empty();
         }
-        if (run.manifest().transport(spec).isEmpty()) {
-            return Stream.of(Finding.invalid("the manifest does not name this transport"));
+        final Optional<TransportEntry.Kit> tck = run.transport(row.key()).map(TransportEntry::kit);
+        if (tck.isEmpty()) {
+            return Stream.of(Finding.invalid(FindingKind.TRANSPORT_UNKNOWN));
         }
-        return run.transport(row.key()).stream()
-                .map(TransportEntry::kit)
-                .filter(kit -> !kit.passed() || !kit.detail().isEmpty())
-                .map(kit -> new Finding(!kit.passed(), kit.text()));
+        final String detail = tck.get().detail();
+        return switch (tck.get().verdict()) {
+            case "PASSED" ->
+                detail.isEmpty() ? Stream.empty() : Stream.of(Finding.warning(FindingKind.TCK_WARNING, detail));
+            case "NOT_RUN" -> Stream.of(Finding.invalid(FindingKind.TCK_NOT_RUN, orUnknown(detail)));
+            default -> Stream.of(Finding.invalid(FindingKind.TCK_FAILED, orUnknown(detail)));
+        };
+    }
+
+    /** Only a server that the run started itself reports {@code serverJvm}. */
+    private static Stream<Finding> jvms(final Run run, final Row row) {
+        return row.okForks().stream()
+                .filter(fork -> !fork.note("clientJvm").isEmpty()
+                        && !fork.note("serverJvm").isEmpty())
+                .filter(fork -> !fork.note("clientJvm").equals(fork.note("serverJvm")))
+                .map(fork -> Finding.invalid(FindingKind.JVM_MISMATCH, fork.note("clientJvm"), fork.note("serverJvm")))
+                .distinct();
+    }
+
+    private static String orUnknown(final String reason) {
+        return reason.isEmpty() ? "no reason given" : reason;
     }
 
     private static Stream<Finding> failedForks(final Run run, final Row row) {
@@ -136,28 +101,28 @@ public final class ValidityRules {
         if (failed.isEmpty()) {
             return Stream.empty();
         }
-        final String reasons = failed.stream()
-                .map(f -> f.reason().isEmpty() ? "no reason given" : f.reason())
-                .distinct()
-                .collect(Collectors.joining("; "));
-        return Stream.of(new Finding(
-                failed.size() > MANY_FORKS * row.forks().size(),
-                failed.size() + " of " + Figures.counted(row.forks().size(), "fork") + " failed: " + reasons));
+        final String reasons =
+                failed.stream().map(f -> orUnknown(f.reason())).distinct().collect(Collectors.joining("; "));
+        final int forks = row.forks().size();
+        return Stream.of(Finding.of(
+                FindingKind.FORKS_FAILED,
+                failed.size() > MAX_AFFECTED_FRACTION * forks,
+                failed.size(),
+                forks,
+                reasons));
     }
 
     /**
-     * Rounds in which others ran this benchmark and this row did not; and all rows of a run that stopped before its last round,
-     * because a number of rounds that follows from what was seen on the screen is no fixed number. What does not compete is measured in
-     * fewer rounds.
+     * Invalidates all rows of a run that stopped early, because optional stopping biases confidence intervals. A sweep has
+     * no rounds, and the in-process baseline runs in fewer of them.
      */
     private static Stream<Finding> missingForks(final Run run, final Row row) {
-        if (!run.hasManifest()) {
+        if (!run.hasManifest() || run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
         final Manifest.Rounds rounds = run.manifest().rounds();
         if (!run.manifest().complete() && rounds.finished() < rounds.planned()) {
-            return Stream.of(Finding.invalid("forks missing: the run stopped after " + rounds.finished() + " of "
-                    + rounds.planned() + " rounds"));
+            return Stream.of(Finding.invalid(FindingKind.RUN_INCOMPLETE, rounds.finished(), rounds.planned()));
         }
         if (!run.transport(row.key()).map(TransportEntry::competes).orElse(true)) {
             return Stream.empty();
@@ -167,10 +132,17 @@ public final class ValidityRules {
                 .flatMap(other -> rounds(other).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         missing.removeAll(rounds(row));
+        if (run.manifest().stopping().isPresent()
+                && row.forks().get(row.forks().size() - 1).entry().ok()) {
+            // Each scenario of a sequential run stops by itself.
+            missing.removeIf(round -> round > Collections.max(rounds(row)));
+        }
         return missing.isEmpty()
                 ? Stream.empty()
-                : Stream.of(Finding.invalid(Figures.counted(missing.size(), "fork") + " missing: no fork in round "
-                        + missing.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
+                : Stream.of(Finding.invalid(
+                        FindingKind.FORKS_MISSING,
+                        missing.size(),
+                        missing.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
     }
 
     private static Set<Integer> rounds(final Row row) {
@@ -181,11 +153,10 @@ public final class ValidityRules {
         final long empty = row.okForks().stream().filter(f -> !hasContent(f)).count();
         return empty == 0
                 ? Stream.empty()
-                : Stream.of(Finding.invalid("nothing was measured in " + empty + " of "
-                        + Figures.counted(row.forks().size(), "fork")));
+                : Stream.of(Finding.invalid(
+                        FindingKind.NO_SAMPLES, empty, row.forks().size()));
     }
 
-    /** An iteration without a number takes no part in the median of its fork. */
     private static Stream<Finding> iterations(final Run run, final Row row) {
         final List<Double> all = row.okForks().stream()
                 .flatMap(fork -> fork.primary().stream())
@@ -195,8 +166,7 @@ public final class ValidityRules {
                 all.stream().filter(value -> !Double.isFinite(value)).count();
         return missing == 0
                 ? Stream.empty()
-                : Stream.of(new Finding(
-                        false, missing + " of " + all.size() + " iterations have no number and do not count"));
+                : Stream.of(Finding.warning(FindingKind.EMPTY_ITERATIONS, missing, all.size()));
     }
 
     private static boolean hasContent(final ForkResult fork) {
@@ -206,7 +176,6 @@ public final class ValidityRules {
                 : data.samples().stream().mapToLong(Samples::count).sum() > 0;
     }
 
-    /** Who promises to be reliable and loses a message has measured something else than it promised. */
     private static Stream<Finding> losses(final Run run, final Row row) {
         final long lost = Math.round(row.okForks().stream()
                 .mapToDouble(fork -> ForkMetrics.count(fork, ForkMetrics.LOST))
@@ -217,16 +186,27 @@ public final class ValidityRules {
         final boolean reliable = run.transport(row.key())
                 .filter(t -> t.guarantees().contains("reliable"))
                 .isPresent();
-        return Stream.of(new Finding(
-                reliable, Figures.counted(lost, "message") + " lost" + (reliable ? ", promised reliable" : "")));
+        return Stream.of(Finding.of(FindingKind.MESSAGES_LOST, reliable, lost));
     }
 
-    /** Not steady: the second half of a fork differs from its first. In SingleShotTime the way to the steady state is what is measured. */
+    private static Stream<Finding> slicing(final Run run, final Row row) {
+        final List<String> reasons = row.okForks().stream()
+                .map(fork -> fork.note(Slices.UNSLICED_NOTE))
+                .filter(reason -> !reason.isEmpty())
+                .toList();
+        return reasons.stream()
+                .limit(1)
+                .map(reason -> Finding.warning(
+                        FindingKind.NOT_SLICED, reasons.size(), row.okForks().size(), reason));
+    }
+
+    /** Skips SingleShotTime, which measures the approach to the steady state, and slices, in which the host's drift dominates. */
     private static Stream<Finding> steadiness(final Run run, final Row row) {
         if (row.mode().equals("ss")) {
             return Stream.empty();
         }
         final double[] drifts = row.okForks().stream()
+                .filter(fork -> !Slices.isSliced(fork))
                 .flatMap(
                         f -> f
                                 .secondary(OpenLoopMetrics.isOpenLoop(row) ? "response:p50" : "service:p50")
@@ -242,13 +222,14 @@ public final class ValidityRules {
         if (drifting == 0) {
             return Stream.empty();
         }
-        final String text = "not steady: in " + drifting + " of " + Figures.counted(drifts.length, "fork")
-                + " the second half differs from the first by more than " + Math.round((STEADY_FACTOR - 1) * 100)
-                + " %";
-        return Stream.of(new Finding(false, text));
+        return Stream.of(Finding.warning(FindingKind.NOT_STEADY, drifting, drifts.length, STEADY_FACTOR - 1));
     }
 
     private static Stream<Finding> warmUp(final Run run, final Row row) {
-        return WarmUpMetrics.warning(row.okForks()).stream().map(warning -> new Finding(false, warning));
+        final long unsettled = WarmUpMetrics.unsettledForks(row);
+        return unsettled == 0
+                ? Stream.empty()
+                : Stream.of(Finding.warning(
+                        FindingKind.WARM_UP_UNSETTLED, unsettled, row.okForks().size()));
     }
 }

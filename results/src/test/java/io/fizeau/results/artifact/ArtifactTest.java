@@ -28,9 +28,8 @@ class ArtifactTest {
     private static final String SIZES =
             "{\"name\": \"sizes\", \"what\": \"sizes\", \"short\": {\"minutes\": 3, \"command\": [\"run\"]},"
                     + " \"full\": {\"minutes\": 9, \"command\": [\"run\"]}}";
-    private static final String PAIR =
-            "{\"name\": \"pair\", \"what\": \"two sides\", \"sides\": {\"base\": \"before\", \"candidate\": \"after\"},"
-                    + " \"short\": {\"minutes\": 1, \"command\": [\"run\"]}}";
+    private static final String PAIR = "{\"name\": \"pair\", \"what\": \"two variants\","
+            + " \"short\": {\"minutes\": 1, \"command\": [\"run\"]}}";
 
     @TempDir
     private Path temp;
@@ -150,19 +149,6 @@ class ArtifactTest {
     }
 
     @Test
-    void shouldGiveEachSideOfAnInterleavedRunItsFolder() throws IOException {
-        tree.plan(PAIR);
-        assertThat(make(runner(command -> {
-                    FakeTree.closed(out(command).resolve("x-pair-base"), 1_000, 1_000);
-                    FakeTree.closed(out(command).resolve("x-pair-candidate"), 2_000, 2_000);
-                    return new Ended(0, "");
-                })))
-                .isTrue();
-        assertThat(packed("before", "jmh/000.json")).contains("1000.0");
-        assertThat(packed("after", "jmh/000.json")).contains("2000.0");
-    }
-
-    @Test
     void shouldMakeOnlyWhatIsAskedForAndRefuseWhatThePlanDoesNotHave() throws IOException {
         tree.plan(QUICK + "," + SIZES);
         final FakeCommandRunner runner = runner(command -> new Ended(2, ""));
@@ -234,7 +220,7 @@ class ArtifactTest {
         final FakeCommandRunner runner = runner(command -> new Ended(0, ""));
         assertThat(make(runner)).isTrue();
         assertThat(runner.called)
-                .anyMatch(call -> call.equals("fizeau notebooks --figures docs/figures"))
+                .anyMatch(call -> call.equals("run.sh --figures docs/figures"))
                 .anyMatch(call -> call.startsWith("mvnw") && call.contains("-Dfizeau.curves=docs/reliability"));
     }
 
@@ -253,8 +239,8 @@ class ArtifactTest {
 
     /** Answers measurements and tables as given; figures and curves go well. */
     private static FakeCommandRunner runner(final Function<List<String>, Ended> answer) {
-        return new FakeCommandRunner(
-                command -> command.contains("notebooks") || command.get(0).endsWith("mvnw")
+        return new FakeCommandRunner(command ->
+                command.get(0).endsWith("notebooks/run.sh") || command.get(0).endsWith("mvnw")
                         ? new Ended(0, "")
                         : answer.apply(command));
     }

@@ -14,6 +14,7 @@ final class FakeTree {
         this.home = home;
         write("fizeau", "");
         write("mvnw", "");
+        write("notebooks/run.sh", "");
         claims("");
     }
 

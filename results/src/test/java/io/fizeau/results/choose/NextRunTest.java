@@ -2,9 +2,9 @@ package io.fizeau.results.choose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.results.choose.Choice.Candidate;
-import io.fizeau.results.choose.Choice.ChoiceVerdict;
-import io.fizeau.results.choose.Choosing.NextRun;
+import io.fizeau.results.choose.Assessment.Reason;
+import io.fizeau.results.run.Network;
+import io.fizeau.results.run.TransportEntry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +34,12 @@ class NextRunTest {
         commands.add(command("1M", "32", "", "", List.of(), "aeron-ipc"));
         commands.add(command("", "32", "", "", List.of("p99.99=100us"), "tcp-nio"));
         commands.add(command("", "32", "", "", List.of("p99=100us"), "tcp-nio"));
+        final Network hosts = new Network(
+                "NETWORK", List.of(new Network.Host("localhost", "127.0.0.1"), new Network.Host("box2", "192.0.2.2")));
+        for (final String rate : List.of("10k", "")) {
+            final Requirements needs = RequirementsParser.parse(rate, "32", "", "", List.of("p99=5ms"), List.of());
+            commands.addAll(new NextRun(needs, hosts).commands(List.of(candidate("tcp-nio"))));
+        }
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream(FILE))) {
             assertThat(commands)
                     .containsExactlyElementsOf(new String(in.readAllBytes(), StandardCharsets.UTF_8)
@@ -45,17 +51,10 @@ class NextRunTest {
     @Test
     void shouldNamePluginsAndQuoteForAShell() {
         final Requirements needs = RequirementsParser.parse("1k", "32", "", "", List.of(), List.of());
-        assertThat(new NextRun(needs, List.of("my jar's.jar")).command(List.of(candidate("mine"))))
-                .isEqualTo("./fizeau run --plugin 'my jar'\\''s.jar' --transports mine --sizes 32 --suites openloop"
-                        + " --rates 1000 --rounds 6");
-    }
-
-    @Test
-    void shouldAskForNothingWhereAllIsTold() {
-        final Requirements needs = RequirementsParser.parse("1k", "32", "", "", List.of(), List.of());
-        final Candidate fails = new Candidate(
-                "a", "", "spinning", ChoiceVerdict.FAILS, Optional.empty(), Double.NaN, "lacks ordered", List.of());
-        assertThat(new NextRun(needs, List.of()).command(List.of(fails))).isEmpty();
+        assertThat(new NextRun(needs, Network.LOOPBACK).commands(List.of(candidate("mine", "my jar's.jar"))))
+                .containsExactly(
+                        "./fizeau run --plugin 'my jar'\\''s.jar' --transports mine --sizes 32 --suites openloop"
+                                + " --rates 1000 --rounds 6");
     }
 
     private static String command(
@@ -65,19 +64,19 @@ class NextRunTest {
             final String loss,
             final List<String> slo,
             final String... specs) {
-        return new NextRun(RequirementsParser.parse(rate, size, rtt, loss, slo, List.of()), List.of())
-                .command(Arrays.stream(specs).map(NextRunTest::candidate).toList());
+        return new NextRun(RequirementsParser.parse(rate, size, rtt, loss, slo, List.of()), Network.LOOPBACK)
+                .commands(Arrays.stream(specs).map(NextRunTest::candidate).toList())
+                .get(0);
     }
 
-    private static Candidate candidate(final String spec) {
+    private static Candidate candidate(final String spec, final String... plugins) {
+        final TransportEntry transport = new TransportEntry(
+                spec, spec, List.of(), "spinning", true, false, true, "", new TransportEntry.Kit("PASSED", ""), 0, "");
         return new Candidate(
-                spec,
+                new Candidate.Subject(transport, Optional.empty(), List.of(plugins), List.of()),
                 "",
-                "spinning",
-                ChoiceVerdict.CANNOT_TELL,
+                new Assessment(Reason.NOT_MEASURED, ""),
                 Optional.empty(),
-                Double.NaN,
-                "not measured",
-                List.of());
+                Double.NaN);
     }
 }

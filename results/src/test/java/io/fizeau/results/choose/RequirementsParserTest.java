@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.results.choose.Requirements.Limit;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class RequirementsParserTest {
         assertThat(needs.sizeBytes()).isEqualTo(256);
         assertThat(needs.rttNs()).isEqualTo(2e6);
         assertThat(needs.loss()).isEqualTo(0.01);
-        assertThat(needs.limits()).containsExactly(new Limit("p99", 5e6), new Limit("max", 5e8));
+        assertThat(needs.limits()).containsExactly(new Limit(Metrics.P99, 5e6), new Limit(Metrics.MAX, 5e8));
         assertThat(needs.guarantees()).containsExactly("encrypted", "ordered", "cross-host");
         assertThat(needs.text())
                 .isEqualTo(

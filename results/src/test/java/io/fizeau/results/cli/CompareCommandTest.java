@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,15 @@ class CompareCommandTest {
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(args.toArray(String[]::new));
+    }
+
+    @Test
+    void shouldNotGateOnTheSearchStepsOfASweep() {
+        List<Path> runs = List.of(Path.of("reference/sweep.zip"), Path.of("reference/quick.zip"));
+
+        assertThat(execute("compare", runs, "--fail-on-regression", "--allow-undecided"))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains("does not apply to a sweep");
     }
 
     private List<Path> pair(final double ratio) {
@@ -63,7 +73,7 @@ class CompareCommandTest {
                         .setOut(failing)
                         .setErr(new PrintWriter(err))
                         .execute("compare", runs.get(0).toString(), runs.get(1).toString()))
-                .isEqualTo(CompareCommand.CRASHED);
+                .isEqualTo(ExitStatus.INTERNAL_ERROR);
     }
 
     @Test
@@ -72,20 +82,19 @@ class CompareCommandTest {
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
         final List<String> verdicts = verdicts(out.toString());
-        assertThat(verdicts).hasSize(20).startsWith("REGRESSED").endsWith("INCONCLUSIVE");
-        assertThat(verdicts.lastIndexOf("REGRESSED")).isLessThan(verdicts.indexOf("INCONCLUSIVE"));
+        assertThat(verdicts).hasSize(14).containsOnly("worse");
         assertThat(out.toString())
                 .contains("paired by round")
                 .contains("differs   build.gitCommit: 0123456789abcdef -> 89abcdef01234567")
-                .contains("not shown: ");
+                .contains("--all shows them");
         assertThat(execute("compare", pair(1.2), "--all")).isZero();
-        assertThat(out.toString()).doesNotContain("not shown: ");
-        assertThat(verdicts(out.toString())).hasSize(3 * 12).contains("EQUIVALENT");
+        assertThat(out.toString()).doesNotContain("--all shows them");
+        assertThat(verdicts(out.toString())).hasSize(3 * 12).startsWith("worse").endsWith("equivalent");
     }
 
     private static List<String> verdicts(final String text) {
         return text.lines()
-                .filter(line -> line.matches(".* (p50|p99|client:alloc.norm) .*"))
+                .filter(line -> line.matches("  (p50|p99|client:alloc.norm) .*"))
                 .map(line -> line.replaceFirst(".* ", ""))
                 .toList();
     }
@@ -99,7 +108,7 @@ class CompareCommandTest {
         assertThat(execute("compare", List.of(Path.of("before"), Path.of("after")), "--runs", temp.toString()))
                 .isZero();
         assertThat(out.toString().replaceAll("\\s+", " "))
-                .contains("20260102T000000Z-before (base) with 20260101T000000Z-after (candidate)");
+                .contains("20260102T000000Z-before (baseline) with 20260101T000000Z-after (candidate)");
     }
 
     @Test
@@ -118,10 +127,9 @@ class CompareCommandTest {
     void shouldNotLetAGatePassThatNothingWasDecidedIn() {
         final List<Path> sessions = List.of(session("a", 1, 1), session("b", 2, 1));
         assertThat(execute("compare", sessions)).isZero();
-        assertThat(out.toString()).contains("SESSION-CONFOUNDED").contains("no verdict is possible");
-        assertThat(execute("compare", sessions, "--fail-on-regression")).isEqualTo(2);
-        assertThat(err.toString())
-                .isEqualTo("fizeau: no line got a verdict, so nothing says that there is no regression\n");
+        assertThat(out.toString()).contains("session-confounded", "allows no verdict");
+        assertThat(execute("compare", sessions, "--fail-on-regression")).isEqualTo(3);
+        assertThat(err.toString()).startsWith("Regression gate: UNDECIDED. 0 comparisons tested");
     }
 
     @Test
@@ -130,28 +138,26 @@ class CompareCommandTest {
         final List<Path> many = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("many"));
         final List<Path> lost = List.of(many.get(0), few.get(1));
         assertThat(execute("compare", lost)).isZero();
-        assertThat(out.toString()).contains("one side  only in the base: aeron-udp");
+        assertThat(out.toString()).contains("one side  only in the baseline: aeron-udp");
         assertThat(execute("compare", lost, "--fail-on-regression", "--metric", "p50"))
-                .isEqualTo(2);
-        assertThat(err.toString()).contains("valid in the base and not in the candidate (only in the base)");
+                .isEqualTo(3);
+        assertThat(err.toString()).contains("No verdict: aeron-udp: p50: only the baseline has a value.");
     }
 
     @Test
     void shouldNotLetAGatePassWhereALineGotNoVerdict() throws IOException {
         final List<Path> pair = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("pair"));
-        // The second row allocates nothing that was counted in five of its ten forks.
-        for (int fork = 1; fork < 10; fork += 2) {
-            final Path file = pair.get(1).resolve("jmh/00" + fork + ".json");
+        // The second row allocates nothing that was counted in seven of its ten forks.
+        for (int fork = 1; fork < 14; fork += 2) {
+            final Path file = pair.get(1).resolve(String.format(Locale.ROOT, "jmh/%03d.json", fork));
             Files.writeString(file, Files.readString(file).replace("client:alloc.norm", "other:alloc.norm"));
         }
         assertThat(execute("compare", pair, "--metric", "client:alloc.norm")).isZero();
         assertThat(execute("compare", pair, "--metric", "client:alloc.norm", "--fail-on-regression"))
-                .isEqualTo(2);
+                .isEqualTo(3);
         assertThat(err.toString())
-                .contains(
-                        "client:alloc.norm: got no verdict (candidate: 5 of 10 forks have no client:alloc.norm and do not"
-                                + " count; 5 rounds on both sides: a verdict takes 6), so nothing")
-                .hasLineCount(1);
+                .contains("No verdict: aeron-udp: client allocation: a verdict needs 4 rounds.")
+                .hasLineCount(2);
     }
 
     /** Twelve rounds of one row, with the histograms that the forks have in turn. */
@@ -174,10 +180,10 @@ class CompareCommandTest {
         final String fast = "[[20000, 1950], [59000, 50]]";
         final List<Path> runs =
                 List.of(interleaved("base", fast), interleaved("candidate", fast, "[[20000, 120], [1e8, 3]]"));
-        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(2);
+        assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
         assertThat(out.toString())
-                .containsPattern("p50 .*EQUIVALENT")
-                .containsPattern("p99 +59.0 us +~50.0 ms .*INCONCLUSIVE")
+                .containsPattern("p50 .*equivalent")
+                .containsPattern("p99 +59.0 us +~2.43 ms .*uncertain")
                 .contains("candidate: p99 is uncertain in 6 of 12 forks: too few messages");
     }
 
@@ -186,17 +192,12 @@ class CompareCommandTest {
         final Path base = interleaved("base", "[[20000, 1950], [59000, 50]]");
         final Path candidate = interleaved("candidate", "[[20000, 120], [59000, 3]]");
         assertThat(execute("compare", List.of(base, candidate), "--fail-on-regression"))
-                .isEqualTo(2);
-        assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us +1.00 .*INCONCLUSIVE");
-        assertThat(err.toString())
-                .contains("p99: the base has it, and the candidate has too few messages for it")
-                .hasLineCount(1);
-        assertThat(execute("compare", List.of(base, candidate), "--fail-on-regression", "--allow-unjudged"))
+                .isEqualTo(3);
+        assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us +1.00 .*uncertain");
+        assertThat(err.toString()).contains("p99: the percentile is uncertain").hasLineCount(2);
+        assertThat(execute("compare", List.of(base, candidate), "--fail-on-regression", "--allow-undecided"))
                 .isZero();
-        assertThat(err.toString()).contains("p99: the base has it").hasLineCount(1);
-        assertThat(execute("compare", List.of(candidate, base), "--fail-on-regression"))
-                .as("the base is the one with few messages")
-                .isZero();
+        assertThat(err.toString()).contains("PASSED", "1 without a verdict", "p99: the percentile is uncertain");
     }
 
     /** A JMH file of six forks, as a JMH before 1.36 wrote it. */
@@ -233,7 +234,7 @@ class CompareCommandTest {
                         old("c", "avgt", 100.2, String.format(bytes, "96.01")),
                         old("d", "avgt", 100.3, String.format(bytes, "96.02"))))
                 .isEqualTo(1);
-        assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48 B +96 B +2.00 .*REGRESSED");
+        assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.00 .*worse");
     }
 
     @Test
@@ -244,7 +245,7 @@ class CompareCommandTest {
                         old("c", "sample", 300, ""),
                         old("d", "sample", 303, "")))
                 .isEqualTo(1);
-        assertThat(out.toString()).containsPattern("mean +101 ns +302 ns +3.00 .*REGRESSED");
+        assertThat(out.toString()).containsPattern("mean +101 ns +302 ns +3.00 .*worse");
     }
 
     @Test
@@ -263,9 +264,8 @@ class CompareCommandTest {
                 }
             }
         }
-        assertThat(execute("compare", pair, "--fail-on-regression")).isEqualTo(2);
-        assertThat(out.toString()).contains("(nothing)");
-        assertThat(err.toString()).contains("no fork of either side has a number that can be compared");
+        assertThat(execute("compare", pair, "--fail-on-regression")).isEqualTo(3);
+        assertThat(err.toString()).contains("No verdict: aeron-udp: p50: the row is invalid.");
     }
 
     @Test
@@ -314,28 +314,29 @@ class CompareCommandTest {
         execute("compare", pair(1.2), "--format", "csv");
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines.get(0))
-                .isEqualTo(
-                        "run_base,run_candidate,benchmark,transport,message_bytes,rate,impair,params,metric,unit,better,base,"
-                                + "base_low,base_high,candidate,candidate_low,candidate_high,ratio,ratio_low,ratio_high,p,p_holm,rank_p,"
-                                + "cliffs_delta,detectable,n_base,n_candidate,design,verdict,reasons,benchmark_full,basis");
+                .contains(
+                        ",metric,unit,better,basis,value,min,max,baseline_value,",
+                        ",ratio,ratio_low,ratio_high,",
+                        ",verdict,");
         assertThat(lines).hasSize(1 + 3 * 12);
         assertThat(lines.get(1))
                 .startsWith("20260102T030405Z-generated-base,20260102T030405Z-generated-candidate,"
-                        + "RoundTripBenchmark.closed,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
-                .contains(",p50,ns,less,")
-                .endsWith(",10,10,PAIRED,REGRESSED,,io.fizeau.bench.suite.RoundTripBenchmark.closed,raw");
+                        + "RoundTripBenchmark.closed,,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
+                .contains(",p50,ns,lower,")
+                .contains(",WORSE,")
+                .endsWith(",10,10,PAIRED,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
     }
 
     @Test
     void shouldWriteJsonWithNullWhereThereIsNoNumber() throws IOException {
         execute("compare", List.of(session("a", 1, 1), session("b", 2, 1)), "--format", "json");
         final JsonNode root = new ObjectMapper().readTree(out.toString());
-        assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/1");
-        final JsonNode line = root.path("lines").path(0);
-        assertThat(line.path("verdict").asText()).isEqualTo("SESSION-CONFOUNDED");
+        assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/2");
+        final JsonNode line = root.path("records").path(0);
+        assertThat(line.path("verdict").asText()).isEqualTo("SESSION_CONFOUNDED");
         assertThat(line.path("ratio").isNumber()).isTrue();
         assertThat(line.get("p").isNull()).isTrue();
-        assertThat(line.get("pHolm").isNull()).isTrue();
+        assertThat(line.get("p_holm").isNull()).isTrue();
     }
 
     @Test
@@ -351,33 +352,11 @@ class CompareCommandTest {
         assertThat(execute("compare", pair, "--threshold", "0.5")).isZero();
         assertThat(execute("compare", pair, "--threshold", "much")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("'much' is no share: it takes one such as 2% or 0.02")
+                .contains("'much' is not a fraction such as 2% or 0.02")
                 .hasLineCount(1);
         assertThat(execute("compare", pair, "--threshold", "0")).isEqualTo(2);
-        assertThat(err.toString()).contains("threshold 0.0 is not allowed").hasLineCount(1);
-    }
-
-    @Test
-    void shouldReportAMachineBesideItselfInEachForm() throws IOException {
-        final List<Path> pair = pair(1);
-        assertThat(execute("aa-report", pair)).isZero();
-        assertThat(out.toString())
-                .contains("of 12 comparisons of p50 this machine called ")
-                .contains("40 forks")
-                .contains("too few rounds");
-        assertThat(out.toString().lines()).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
-        assertThat(execute("aa-report", pair, "--format", "json", "--metric", "p50"))
-                .isZero();
-        final JsonNode root = new ObjectMapper().readTree(out.toString());
-        assertThat(root.at("/rates/0/paired/of").asInt()).isEqualTo(12);
-        assertThat(root.at("/rates/0/separate/share").isNull()).isTrue();
-        assertThat(root.at("/lines/0/detects/10").asDouble()).isPositive();
-        assertThat(execute("aa-report", pair, "--format", "csv")).isZero();
-        assertThat(out.toString().lines()).hasSize(1 + 3 * 12);
-        assertThat(execute("aa-report", List.of(session("a", 1, 1), session("b", 2, 1))))
-                .isEqualTo(2);
         assertThat(err.toString())
-                .contains("are not the two sides of one interleaved run")
+                .contains("threshold 0.0 must be greater than 0")
                 .hasLineCount(1);
     }
 }

@@ -58,8 +58,7 @@ class ExportCommandTest {
         for (final String format : new String[] {"csv", "parquet"}) {
             assertThat(execute("export", "--runs", runs().toString(), "--out", store() + format, "--format", format))
                     .isEqualTo(2);
-            assertThat(out.toString())
-                    .isEqualTo(store() + format + ": 1 run read, 1 left out" + System.lineSeparator());
+            assertThat(out.toString()).isEqualTo(store() + format + ": 1 run read, 1 skipped" + System.lineSeparator());
             assertThat(err.toString())
                     .isEqualTo("fizeau: " + broken.toRealPath() + ": is half a file: it ends inside the JSON, at line 1"
                             + System.lineSeparator());

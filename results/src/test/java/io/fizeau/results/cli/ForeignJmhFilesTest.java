@@ -30,20 +30,21 @@ class ForeignJmhFilesTest {
         final Path two = file("two.json", entry("p.B.two", "", FORKS));
         assertThat(execute("compare", one, two, "--format", format)).isZero();
         assertThat(out.toString()).contains("B.one").contains("B.two");
-        assertThat(execute("compare", one, two, "--fail-on-regression")).isEqualTo(2);
+        assertThat(execute("compare", one, two, "--fail-on-regression")).isEqualTo(3);
     }
 
     @Test
     void shouldReportRowsThatOnlyOneSideHas() throws IOException {
         final Path page = temp.resolve("page.html");
         assertThat(execute(
-                        "report",
+                        "compare",
+                        "--html",
                         file("one.json", entry("p.B.one", "", FORKS)),
                         file("two.json", entry("p.B.two", "", FORKS)),
                         "--out",
                         page))
                 .isZero();
-        assertThat(page).content().contains("only in the base: B.one").contains("only in the candidate: B.two");
+        assertThat(page).content().contains("only in the baseline: B.one").contains("only in the candidate: B.two");
     }
 
     @Test
@@ -53,11 +54,11 @@ class ForeignJmhFilesTest {
         assertThat(execute("show", file("old.json", entry("p.B.one", "\"mode\": \"sample\",", means))))
                 .isZero();
         assertThat(out.toString())
-                .containsPattern("B\\.one +241 ns .*yes \\[1]")
-                .contains("[1] the median is JMH's");
+                .containsPattern("mean time range +JMH's median")
+                .containsPattern("B\\.one +110 us .* 241 ns");
         final String without = "\"rawData\": [[61149.0, 242646.0], [69871.0, 88733.0]]";
         execute("show", file("older.json", entry("p.B.one", "\"mode\": \"sample\",", without)));
-        assertThat(out.toString()).containsPattern("B\\.one +- ");
+        assertThat(out.toString()).containsPattern("B\\.one +110 us [\\d.-]+ +2  yes");
     }
 
     @Test
@@ -69,8 +70,8 @@ class ForeignJmhFilesTest {
         for (final List<Path> sides : List.of(List.of(both, one), List.of(one, both))) {
             assertThat(execute("compare", sides.get(0), sides.get(1))).isZero();
             assertThat(out.toString())
-                    .containsPattern("jmh.mode=avgt +time .* SESSION-CONFOUNDED")
-                    .containsPattern("one side +only in the (base|candidate): jmh.mode=thrpt\n");
+                    .containsPattern("jmh.mode=avgt\n +time .* session-confounded")
+                    .containsPattern("one side +only in the (baseline|candidate): jmh.mode=thrpt\n");
         }
     }
 
@@ -84,15 +85,15 @@ class ForeignJmhFilesTest {
         execute("show", file);
         assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ").contains("\nC.one ");
         execute("compare", file, file("other.json", entry("a.p.B.one", "", FORKS), entry("a.q.B.one", "", FORKS)));
-        assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ");
+        assertThat(out.toString()).contains("\np.B.one\n", "\nq.B.one\n");
         execute("history", file);
         assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ");
         for (final String command : List.of("show", "history")) {
             execute(command, file, "--format", "csv");
-            assertThat(out.toString()).contains(",a.p.B.one,raw", ",a.q.B.one,raw");
+            assertThat(out.toString()).contains(",a.p.B.one", ",a.q.B.one");
         }
         execute("compare", file, temp.resolve("other.json"), "--format", "csv");
-        assertThat(out.toString()).contains(",a.p.B.one,raw\r\n").contains(",a.q.B.one,raw\r\n");
+        assertThat(out.toString()).contains(",a.p.B.one\r\n", ",a.q.B.one\r\n");
     }
 
     @ParameterizedTest
@@ -173,7 +174,7 @@ class ForeignJmhFilesTest {
         final Path base = file("main/jmh-result.json", entry("p.B.one", "", FORKS));
         final Path candidate = file("fix/jmh-result.json", entry("p.B.one", "", "\"rawData\": [[2.0], [2.1]]"));
         execute("compare", base, candidate);
-        assertThat(out.toString()).contains("main/jmh-result.json (base) with fix/jmh-result.json (candidate)");
+        assertThat(out.toString()).contains("main/jmh-result.json (baseline) with fix/jmh-result.json (candidate)");
         execute("compare", base, candidate, "--format", "csv");
         assertThat(out.toString()).contains("\nmain/jmh-result.json,fix/jmh-result.json,");
         execute("history", base, candidate);

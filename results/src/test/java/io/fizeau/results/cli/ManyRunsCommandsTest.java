@@ -75,7 +75,7 @@ class ManyRunsCommandsTest {
         out.getBuffer().setLength(0);
         assertThat(execute("history", "--runs", runs.toString(), "--format", "csv"))
                 .isZero();
-        assertThat(out.toString().lines()).hasSize(1 + 24);
+        assertThat(out.toString().lines()).hasSize(1 + 48);
         out.getBuffer().setLength(0);
         assertThat(execute("history", "--runs", runs.toString(), "--format", "json"))
                 .isZero();
@@ -95,7 +95,7 @@ class ManyRunsCommandsTest {
         Files.writeString(copy.resolve("jmh/000.json"), "[{");
         Files.writeString(copy.resolve("jmh/001.json"), "[{");
         assertThat(execute("history", copy.toString(), whole.toString())).isZero();
-        assertThat(out.toString()).contains(" r10 ").contains("1 valid run");
+        assertThat(out.toString()).containsPattern(" r10 .* 2  yes").doesNotContain("NO:");
         assertThat(err.toString()).contains(copy + ": is a run that is here already; it counts once");
     }
 
@@ -137,12 +137,12 @@ class ManyRunsCommandsTest {
         assertThat(execute("history", "--runs", runs.toString(), "--metric", "p98"))
                 .isEqualTo(2);
         assertThat(err.toString())
-                .startsWith("fizeau: no row has a measure p98; there are: p50,")
+                .startsWith("fizeau: no row has a metric p98; there are: p50,")
                 .hasLineCount(1);
         err.getBuffer().setLength(0);
         assertThat(execute("history", "--runs", runs.toString(), "--level", "50%"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("--level 50% is not allowed: it takes a share from 0.1% to 20%");
+        assertThat(err.toString()).contains("--level 50% is not allowed: it takes a fraction from 0.1% to 20%");
         assertThat(out.toString()).isEmpty();
     }
 
@@ -153,12 +153,13 @@ class ManyRunsCommandsTest {
                 .isZero();
         assertThat(out.toString().lines().toList())
                 .startsWith(
-                        "Which transports meet these needs",
+                        "Transports ranked by your requirements",
                         "needs     10.0k/s of 32 B, p99 <= 100 us, reliable",
-                        "measured  A Processor, 2 processors; 1 run: r10",
+                        "network   LOOPBACK",
+                        "runs      r10",
                         "")
                 .anyMatch(line -> line.matches(
-                        "tcp-nio +spinning +MEETS +p99 100 us +30.0 us 30.0-30.0 +3 +70 % +10.0k/s +0 % +r10"));
+                        "tcp-nio +spinning +MEETS +p99 +30.0 us +30.0 us +70 % +10.0k/s +10.0k/s, 32 B +r10"));
         assertThat(execute("choose", run, "--rate", "10k", "--size", "32", "--slo", "p99=10us"))
                 .isEqualTo(1);
         assertThat(execute("choose", run, "--rate", "90k", "--size", "32", "--slo", "p99=1ms"))
@@ -178,19 +179,18 @@ class ManyRunsCommandsTest {
         final String run = open("r10", 30_000).write().toString();
         assertThat(execute(choose(run, "json"))).isZero();
         final JsonNode json = new ObjectMapper().readTree(out.toString());
-        assertThat(json.at("/transports/0/verdict").asText()).isEqualTo("MEETS");
-        assertThat(json.at("/transports/0/evidence/limits/0/medianNs").asDouble())
-                .isEqualTo(30_000);
+        assertThat(json.at("/candidates/0/verdict").asText()).isEqualTo("MEETS");
+        assertThat(json.at("/candidates/0/limits/0/valueNs").asDouble()).isEqualTo(30_000);
         assertThat(json.at("/needs/limitsNs/p99").asDouble()).isEqualTo(100_000);
         out.getBuffer().setLength(0);
         assertThat(execute(choose(run, "csv"))).isZero();
         assertThat(out.toString().lines().toList().get(1))
                 .isEqualTo(
-                        "tcp-nio,,spinning,MEETS,,,r10,OpenLoopBenchmark.offered,32,10000,none,3,p99,100000,30000,30000,"
-                                + "30000,30000,3,0,0,0.7,0,raw");
+                        "tcp-nio,,,spinning,MEETS,MET,,,r10,OpenLoopBenchmark.offered,32,10000,,3,10000,p99,100000,30000,30000,"
+                                + "30000,30000,3,0,0.7,raw");
         out.getBuffer().setLength(0);
         assertThat(execute(choose(run, "markdown"))).isZero();
-        assertThat(out.toString()).contains("| tcp-nio | spinning | MEETS | p99 100 us | 30.0 us | 30.0-30.0 |");
+        assertThat(out.toString()).contains("| tcp-nio | spinning | MEETS | p99 | 30.0 us | 30.0 us | 70 % |");
     }
 
     @Test
@@ -202,7 +202,7 @@ class ManyRunsCommandsTest {
             assertThat(status).isEqualTo(2);
             assertThat(err.toString())
                     .contains("1 run was made on another machine than this (")
-                    .contains("no run was made on this machine or can be read");
+                    .contains("no usable run");
         } else {
             assertThat(status).isZero();
         }

@@ -12,6 +12,8 @@ import io.fizeau.results.cli.RunCommands.Outcome;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suites;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -213,7 +215,8 @@ class ReceivedRunsIT {
                         .waitFor())
                 .isZero();
 
-        assertThat(execute("report", run).errors()).anyMatch(line -> line.endsWith("report.html (not a regular file)"));
+        assertThat(execute("show", "--html", run).errors())
+                .anyMatch(line -> line.endsWith("report.html (not a regular file)"));
         assertThat(run.resolve("report.html")).isRegularFile();
     }
 
@@ -227,17 +230,17 @@ class ReceivedRunsIT {
         Files.createSymbolicLink(temp.resolve("run.zip"), out.resolve("dangling"));
 
         assertThat(List.of(
-                        execute("report", run, "--out", run.resolve("report.html")),
+                        execute("show", "--html", run, "--out", run.resolve("report.html")),
                         execute("export", run, "--format", "csv", "--out", run),
                         execute("export", run, "--out", run.resolve("store/new")),
-                        execute("pack", run, "--out", run.resolve("store/new.zip")),
-                        execute("pack", run)))
+                        execute("export", "--format=zip", run, "--out", run.resolve("store/new.zip")),
+                        execute("export", "--format=zip", run)))
                 .extracting(Outcome::status)
                 .containsOnly(2);
         assertThat(List.of(
-                        execute("report", run),
-                        execute("report", good, run),
-                        execute("report", content.zip(temp.resolve("sent.zip")))))
+                        execute("show", "--html", run),
+                        execute("compare", "--html", good, run),
+                        execute("show", "--html", content.zip(temp.resolve("sent.zip")))))
                 .extracting(Outcome::status)
                 .containsOnly(0);
 
@@ -251,7 +254,7 @@ class ReceivedRunsIT {
         Path run = content.folder(temp.resolve("run"));
         Files.createSymbolicLink(run.resolve("notes.txt"), victim);
 
-        invoke("pack", run);
+        invoke("export --format=zip", run);
 
         assertThat(RunFiles.open(out.resolve("packed.zip")).list(""))
                 .extracting(RunFile::name)
@@ -296,13 +299,10 @@ class ReceivedRunsIT {
                 .put("benchmark", "OwnBenchmark")
                 .put("title", text)
                 .put("legend", text);
-        ArrayNode values = suite.putArray("columns")
-                .addObject()
-                .put("heading", text)
-                .put("format", "TIME")
-                .putArray("values");
+        ArrayNode values =
+                suite.putArray("columns").addObject().put("heading", text).putArray("metrics");
         if (!variant.equals("no-values")) {
-            values.add("p50Ns").add(text);
+            values.addPOJO(Metrics.P50).addPOJO(Metric.descriptive(text, text));
         }
         if (variant.equals("no-legend")) {
             suite.remove("legend");

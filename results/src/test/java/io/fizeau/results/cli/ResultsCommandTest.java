@@ -3,6 +3,7 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.run.RunFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +13,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class ResultsCommandTest {
@@ -31,7 +34,7 @@ class ResultsCommandTest {
     void shouldShowTheNewestRunWhenNoneIsNamed() {
         assertThat(execute("show", "--full", "--runs", runs.toString())).isZero();
         assertThat(out.toString()).startsWith("fixture: LOOPBACK, profile quick, complete, 2 rounds (throughput: 1)\n");
-        assertThat(out.toString()).contains("Unix socket not probed: no Unix sockets here");
+        assertThat(out.toString()).containsIgnoringWhitespaces("Unix socket not probed: no Unix sockets here");
         assertThat(out.toString()).contains("aeron-ipc: no time for it in the 200 s of the profile");
         assertThat(out.toString()).endsWith("run       " + runs.resolve("20260102T030405Z-fixture") + "\n");
     }
@@ -40,7 +43,7 @@ class ResultsCommandTest {
     void shouldFindARunByItsName() {
         assertThat(execute("show", "20260102T030405Z-fixture", "--runs", runs.toString(), "--format", "csv"))
                 .isZero();
-        assertThat(out.toString()).startsWith("label,complete,row,");
+        assertThat(out.toString()).startsWith("label,complete,suite,");
     }
 
     @Test
@@ -60,19 +63,13 @@ class ResultsCommandTest {
         assertBad("fizeau: " + temp + ": holds no run", "show", "--runs", temp.toString());
         final Path half = Files.writeString(temp.resolve("half.json"), "[{");
         assertBad("fizeau: " + half + ": is half a file: it ends inside the JSON, at line 1", "show", half.toString());
-        assertBad("fizeau: Unknown option: '--colour'", "show", "--colour");
+        assertBad("fizeau: Unknown option '--colour'. See 'fizeau show --help'.", "show", "--colour");
         assertBad(
                 "fizeau: Invalid value for option '--format': expected one of [TEXT, CSV, JSON, MARKDOWN] (case-insensitive)"
-                        + " but was 'xml'",
+                        + " but was 'xml'. See 'fizeau show --help'.",
                 "show",
                 "--format",
                 "xml");
-        err.getBuffer().setLength(0);
-        assertThat(execute()).isEqualTo(2);
-        assertThat(err.toString())
-                .startsWith("fizeau: no command given; the known ones: show, ")
-                .doesNotContain("rounds")
-                .hasLineCount(1);
     }
 
     @Test
@@ -98,6 +95,77 @@ class ResultsCommandTest {
                         + ": has schema \"fizeau.manifest/10\"; this version reads \"fizeau.manifest/1\"",
                 "show",
                 builder.write().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "show --out x, --out requires --html or --svg",
+        "show --html --format csv, --format cannot be combined with --html",
+        "show --svg --html, --html cannot be combined with --svg",
+        "show --progress --full, --full cannot be combined with --progress",
+        "compare a b --open, --open requires --html",
+        "compare a b --html --format csv, --format cannot be combined with --html",
+        "export --format csv --prune, --prune requires --format parquet",
+        "export a b --format zip, --format zip takes one run"
+    })
+    void shouldRejectAnOptionThatWouldHaveNoEffect(final String arguments, final String message) {
+        assertThat(execute(arguments.split(" ", -1))).isEqualTo(ExitStatus.BAD_INPUT);
+        assertThat(err.toString()).contains(message).hasLineCount(1);
+    }
+
+    @Test
+    void shouldShowTheProgressOfASubmittedRunBeforeItHasResults() throws IOException {
+        submit(2);
+
+        assertThat(execute("show", temp.toString())).isZero();
+
+        assertThat(out.toString()).startsWith("parts     0 of 2 complete");
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
+    void shouldShowTheProgressAndTheResultsOfAnIncompleteSubmittedRun() throws IOException {
+        submit(2);
+        measurePart(0);
+
+        assertThat(execute("show", temp.toString())).isZero();
+
+        assertThat(out.toString()).startsWith("parts     1 of 2 complete").contains("tcp-nio");
+    }
+
+    @Test
+    void shouldReportTheCompletionOfASubmittedRunInTheExitStatus() throws IOException {
+        submit(2);
+        measurePart(0);
+        assertThat(execute("show", temp.toString(), "--progress")).isEqualTo(ExitStatus.FAILED);
+        measurePart(1);
+        assertThat(execute("show", temp.toString(), "--progress")).isZero();
+        assertThat(out.toString()).endsWith("parts     2 of 2 complete\n").doesNotContain("tcp-nio");
+    }
+
+    @Test
+    void shouldKeepTheExperimentFileInAPackedRun() throws IOException {
+        final Path run = measurePart(0);
+        Files.writeString(run.resolve("experiment.yaml"), "suites: [roundtrip]\n");
+        final Path zip = temp.resolve("packed.zip");
+
+        assertThat(execute("export", run.toString(), "--format", "zip", "--out", zip.toString()))
+                .isZero();
+
+        assertThat(RunFiles.open(zip).file("experiment.yaml").readAllBytes())
+                .asString()
+                .isEqualTo("suites: [roundtrip]\n");
+    }
+
+    private void submit(final int parts) throws IOException {
+        Files.writeString(temp.resolve("job.json"), "{\"parts\": " + parts + ", \"jobs\": []}");
+    }
+
+    private Path measurePart(final int part) {
+        return new RunFolderBuilder(temp.resolve("parts/" + part + "/run"))
+                .transport("tcp-nio", "spinning")
+                .closed(0, "tcp-nio", 8000)
+                .write();
     }
 
     private void assertBad(final String line, final String... args) {

@@ -28,10 +28,11 @@ final class RunCommands {
     }
 
     static List<String> names() {
-        return ResultsCommand.commandLine().getSubcommands().entrySet().stream()
+        Stream<String> commands = ResultsCommand.commandLine().getSubcommands().entrySet().stream()
                 .filter(command -> command.getValue().getCommandSpec().positionalParameters().stream()
                         .anyMatch(parameter -> Set.of("RUN", "BASE").contains(parameter.paramLabel())))
-                .map(Map.Entry::getKey)
+                .map(Map.Entry::getKey);
+        return Stream.concat(commands, Stream.of("show --html", "show --progress", "export --format=zip"))
                 .toList();
     }
 
@@ -39,12 +40,13 @@ final class RunCommands {
     static Outcome invoke(String command, Path run, Path good, Path out) throws IOException {
         Files.deleteIfExists(out.resolve("packed.zip"));
         return switch (command) {
-            case "compare", "aa-report" -> execute(command, good, run);
+            case "compare" -> execute(command, good, run);
             case "history" -> execute(command, run, good);
             case "choose" -> execute(command, run, good, "--size", "32", "--slo", "p50=1s");
             case "export" -> execute(command, run, good, "--format", "csv", "--out", out);
-            case "report" -> execute(command, run, "--out", out.resolve("report.html"));
-            case "pack" -> execute(command, run, "--out", out.resolve("packed.zip"));
+            case "show --progress" -> execute("show", "--progress", run);
+            case "show --html" -> execute("show", "--html", run, "--out", out.resolve("report.html"));
+            case "export --format=zip" -> execute("export", "--format=zip", run, "--out", out.resolve("packed.zip"));
             default -> execute(command, run);
         };
     }

@@ -98,7 +98,7 @@ record RunContent(Map<String, byte[]> files) {
         return copy;
     }
 
-    /** Returns this as the only part of a submitted run, which {@code status} reads too. */
+    /** Returns this as the only part of a submitted run, which {@code show --progress} reads too. */
     RunContent submitted() {
         return renamed(name -> "parts/0/r/" + name).with("job.json", "{\"parts\":1,\"jobs\":[]}");
     }

@@ -3,23 +3,27 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.compare.Comparison;
+import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.compare.RunComparisons;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.Measures;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
-import io.fizeau.results.table.FirstScreen;
-import io.fizeau.results.table.RunTable;
-import io.fizeau.results.table.SuiteLine;
-import io.fizeau.results.validity.TailWarning;
+import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -61,7 +65,7 @@ class StallCorrectionTest {
     }
 
     static Stream<Suite> suitesWithP99() {
-        return Suites.builtIn().stream().filter(suite -> suite.values().contains("p99Ns"));
+        return Suites.builtIn().stream().filter(suite -> suite.metrics().contains(Metrics.P99));
     }
 
     @ParameterizedTest
@@ -71,30 +75,30 @@ class StallCorrectionTest {
         final Path run = builder.transport("udp", "spinning")
                 .figures(0, benchmark, Map.of("transport", "udp"), 1, p99(100, 300, 900))
                 .write();
-        assertThat(List.of(execute("show", run), execute("show", run, "--full"), execute("show", run, "--why=udp")))
+        assertThat(List.of(execute("show", run, "--full"), execute("show", run, "--why=udp")))
                 .allSatisfy(text -> assertThat(text)
-                        .containsPattern("raw p99 +corrected p99")
+                        .containsPattern("raw p99( range)? +corrected p99")
                         .containsPattern("900 ns +50(.0)? ns-300 ns"));
-        assertThat(execute("show", run, "--format=csv")).contains(",raw,50,300,");
+        assertThat(execute("show", run, "--format=csv"))
+                .containsPattern("p99.corrected:low,.*,50,")
+                .containsPattern("p99.corrected:high,.*,300,");
     }
 
     @Test
     void shouldCompareCorrectedOnlyWhileEveryRowHasAPointValue() {
         row("tcp-nio", round -> p99(200, 200, 400));
         row("udp", round -> p99(100, 100 + round, 800 + round));
-        assertSecondRow(Basis.CORRECTED, Verdict.FASTER);
-        final RunTable table = RunTable.of(RunReader.read(builder.write()));
-        assertThat(new FirstScreen(table).forksNs(table.lines().get(0))).containsOnly(200);
+        assertSecondRow(Basis.CORRECTED, Verdict.BETTER);
 
         row("shm", round -> p99(100, 300, 900));
-        assertSecondRow(Basis.RAW, Verdict.SLOWER);
+        assertSecondRow(Basis.RAW, Verdict.WORSE);
     }
 
     @Test
     void shouldCompareRawIfAFewForksHaveWideRanges() {
         row("tcp-nio", round -> p99(200, 200, 400));
         row("udp", round -> p99(100, round < 2 ? 800 : 100, 800 + round));
-        assertSecondRow(Basis.RAW, Verdict.SLOWER);
+        assertSecondRow(Basis.RAW, Verdict.WORSE);
     }
 
     @Test
@@ -102,8 +106,8 @@ class StallCorrectionTest {
         row("tcp-nio", round -> p99(200, 200, 400));
         // A fork omits a percentile with too few episodes.
         row("udp", round -> Map.of("response:max", 2e7 + round, "corrected:max", 2e7, "corrected.low:max", 2e7));
-        assertSecondRow(Basis.RAW, Verdict.NO_VERDICT);
-        assertThat(execute("show", builder.write())).containsPattern("udp .*(~20.0 ms +){3}uncertain");
+        assertSecondRow(Basis.RAW, Verdict.UNCERTAIN);
+        assertThat(execute("show", builder.write())).containsPattern("udp .*(~20.0 ms +){3}.*uncertain");
     }
 
     @ParameterizedTest
@@ -116,7 +120,7 @@ class StallCorrectionTest {
         row("udp", round -> p99(100, highNs, 800));
         for (final String option : List.of("--all", "--metric=p99.corrected")) {
             final String csv = execute("compare", base, builder.write(), "--format=csv", option);
-            assertThat(csv).contains(",p99,ns,less,900,");
+            assertThat(csv).contains(",p99,ns,lower,raw,800,");
             assertThat(csv.contains(",stall-corrected")).isEqualTo(isCorrected);
         }
     }
@@ -127,9 +131,9 @@ class StallCorrectionTest {
         row("udp", round -> Map.of(StallMetrics.FRACTION, 0.3, StallMetrics.DEPENDENT, 0.0));
         row("shm", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.OWN, 0.2));
         row("uds", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.DEPENDENT, round == 0 ? 1.0 : 0.0));
-        assertWarned(TailWarning.STALLS_FOLLOW_TRANSPORT, "udp");
-        assertWarned(TailWarning.OWN_THREADS, "shm");
-        assertWarned(TailWarning.DEPENDENT_STALLS, "uds");
+        assertWarned(FindingKind.STALLS_FOLLOW_TRANSPORT, "udp");
+        assertWarned(FindingKind.OWN_THREADS, "shm");
+        assertWarned(FindingKind.DEPENDENT_STALLS, "uds");
     }
 
     @Test
@@ -137,7 +141,7 @@ class StallCorrectionTest {
         row("inproc", round -> p99(100, 100, 900));
         row("shm", round -> p99(110, 120, 900));
         row("udp", round -> p99(110, 400, 900));
-        assertWarned(TailWarning.NOISE_FLOOR, "shm");
+        assertWarned(FindingKind.NOISE_FLOOR, "shm");
     }
 
     @Test
@@ -146,7 +150,7 @@ class StallCorrectionTest {
         row("shm", round -> p99(100, 700, 700));
         row("udp", round -> p99(100, 950, 950));
         row("uds", round -> p99(100, 100, 100));
-        assertWarned(TailWarning.NOISE_FLOOR, "shm");
+        assertWarned(FindingKind.NOISE_FLOOR, "shm");
     }
 
     @Test
@@ -171,7 +175,7 @@ class StallCorrectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, EQUIVALENT", "50, NO_VERDICT"})
+    @CsvSource({"0, EQUIVALENT", "50, UNCERTAIN"})
     void shouldGiveNoVerdictIfBothSidesAreCensoredAtTheDeadline(final double lost, final Verdict expected) {
         final List<Side> sides = new ArrayList<>();
         for (final String side : List.of("base", "candidate")) {
@@ -199,9 +203,9 @@ class StallCorrectionTest {
             }
             sides.add(new Side(side, List.of(RunReader.read(builder.write()))));
         }
-        assertThat(RunComparisons.of(sides.get(0), sides.get(1), RunComparisons.ComparisonOptions.standard())
-                        .lines())
-                .filteredOn(line -> line.measure().name().startsWith("p99"))
+        assertThat(RunComparisons.of(sides.get(0), sides.get(1), ComparisonOptions.DEFAULT, false)
+                        .comparisons())
+                .filteredOn(line -> line.metric().id().startsWith("p99"))
                 .extracting(line -> line.verdict().name())
                 .containsOnly(expected.name());
         assertSecondRow(Basis.CORRECTED, expected);
@@ -210,11 +214,8 @@ class StallCorrectionTest {
     @Test
     void shouldShowTheMaxOfAllForks() {
         row("udp", round -> Map.of("response:max", round == 1 ? 900.0 : 100.0));
-        assertThat(RunTable.of(RunReader.read(builder.write()))
-                        .lines()
-                        .get(0)
-                        .value("maxNs")
-                        .median())
+        assertThat(MetricValue.of(RunReader.read(builder.write()).rows().get(0), Metrics.MAX)
+                        .value())
                 .isEqualTo(900);
     }
 
@@ -227,7 +228,7 @@ class StallCorrectionTest {
         row("udp", round -> Map.of("response:max", 1e3, WarmUpMetrics.TIMED_OUT, 1.0));
         assertThat(execute("compare", base, builder.write(), "--format=csv"))
                 .contains("candidate: warm-up had not settled")
-                .doesNotContain("base: warm-up");
+                .doesNotContain("baseline: warm-up");
     }
 
     @ParameterizedTest
@@ -265,7 +266,7 @@ class StallCorrectionTest {
         builder.manifest().put("label", "candidate");
         builder.transport("udp", "spinning").oneWay(0, "udp", "gathered", 2e6).note("clientBatchBytes", "8192");
         assertThat(execute("compare", base, builder.write(), "--format=csv"))
-                .contains("the batch sizes differ: not reported in the base, 8192 B in the candidate");
+                .contains("the batch sizes differ: not reported in the baseline, 8192 B in the candidate");
     }
 
     @ParameterizedTest
@@ -279,37 +280,38 @@ class StallCorrectionTest {
                         Map.of("goodput", 35.0))
                 .note("clientDriver", "invoker")
                 .note("clientSettings", "aeron-udp?" + settings);
-        assertThat(execute("show", builder.write()).contains("default window")).isEqualTo(isWarned);
+        assertThat(execute("show", builder.write()).replaceAll("\\s+", " ").contains("default window"))
+                .isEqualTo(isWarned);
     }
 
     @Test
     void shouldWarnIfAnEarlierBuildRemovedStallsInTheFork() {
         row("udp", round -> Map.of("balancing:mean", 1.0));
         row("shm", round -> Map.of("balancing:mean", 1.0, WarmUpMetrics.JIT, 0.0));
-        assertWarned(TailWarning.LEGACY_CORRECTION, "udp");
+        assertWarned(FindingKind.LEGACY_CORRECTION, "udp");
     }
 
-    private void assertWarned(final TailWarning warning, final String transport) {
+    private void assertWarned(final FindingKind kind, final String transport) {
         final Run run = RunReader.read(builder.write());
-        assertThat(RunTable.of(run).lines())
-                .filteredOn(line -> line.remarks().contains(warning.text()))
-                .extracting(SuiteLine::transport)
+        assertThat(run.rows())
+                .filteredOn(row -> Validity.of(run, row).has(kind))
+                .extracting(row -> row.key().transport())
                 .containsExactly(transport);
         assertThat(execute("show", run.location()))
-                .containsIgnoringWhitespaces(transport + " (openloop): " + warning.text());
+                .containsIgnoringWhitespaces(
+                        transport + " (openloop): " + Finding.warning(kind).text());
     }
 
     private void assertSecondRow(final Basis basis, final Verdict verdict) {
-        assertThat(RunTable.of(RunReader.read(builder.write())).lines().get(1).comparison())
-                .hasValueSatisfying(comparison -> {
-                    assertThat(comparison.basis()).isEqualTo(basis);
-                    assertThat(comparison.verdict()).isEqualTo(verdict);
-                });
+        final Comparison lead =
+                RunEvaluation.of(RunReader.read(builder.write())).comparisons().get(0);
+        assertThat(Basis.of(lead.metric().id())).isEqualTo(basis);
+        assertThat(lead.verdict()).isEqualTo(verdict);
     }
 
     private void row(final String transport, final IntFunction<Map<String, Double>> metricsOfRound) {
         builder.transport(transport, "spinning");
-        for (int round = 0; round < Verdict.MIN_PAIRS; round++) {
+        for (int round = 0; round < Verdict.MIN_ROUNDS; round++) {
             builder.figures(
                     round,
                     "OpenLoopBenchmark.offered",

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.ComparedLine.ComparisonVerdict;
-import io.fizeau.results.compare.RunComparison.Design;
 import io.fizeau.results.compare.RunComparison.ManifestDifference;
 import io.fizeau.results.compare.RunComparison.Side;
-import io.fizeau.results.compare.RunComparisons.ComparisonOptions;
 import io.fizeau.results.generate.RunGenerator;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -22,12 +19,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunComparisonsTest {
-    private static final ComparisonOptions STANDARD = ComparisonOptions.standard();
+    private static final Options STANDARD = options(false);
 
     @TempDir
     private Path temp;
@@ -44,29 +42,35 @@ class RunComparisonsTest {
         return new RunGenerator(seed).rows(2).buckets(40).start(Instant.ofEpochSecond(1_800_000_000 + seed));
     }
 
-    private static ComparedLine line(final RunComparison comparison, final String metric) {
-        return comparison.lines().stream()
-                .filter(line -> line.measure().name().equals(metric))
+    private static Comparison line(final RunComparison comparison, final String metric) {
+        return comparison.comparisons().stream()
+                .filter(line -> line.metric().id().equals(metric))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static ComparisonOptions options(final boolean forced, final String... metrics) {
-        return new ComparisonOptions(List.of(metrics), 0.03, forced);
+    private record Options(ComparisonOptions comparison, boolean isForced) {}
+
+    private static Options options(final boolean forced, final String... metrics) {
+        return new Options(new ComparisonOptions(List.of(metrics), OptionalDouble.empty()), forced);
+    }
+
+    private static RunComparison compare(final Side base, final Side candidate, final Options options) {
+        return RunComparisons.of(base, candidate, options.comparison(), options.isForced());
     }
 
     @Test
     void shouldPairTheSidesOfAnInterleavedRunByRound() {
         final List<Path> pair = small(7).spread(0.03, 0.5).forks(10).ratio(1.2).writePair(temp);
-        final RunComparison comparison = RunComparisons.of(side(pair.get(0)), side(pair.get(1)), STANDARD);
+        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), STANDARD);
         assertThat(comparison.design()).isEqualTo(Design.PAIRED);
-        final ComparedLine p50 = line(comparison, "p50");
-        assertThat(p50.verdict()).isEqualTo(ComparisonVerdict.REGRESSED);
+        final Comparison p50 = line(comparison, "p50");
+        assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
         assertThat(p50.ratio().ratio()).isCloseTo(1.2, within(0.06));
-        assertThat(p50.ratio().isPaired()).isTrue();
-        assertThat(p50.rankP()).isCloseTo(2.0 / 1024, within(1e-9));
-        assertThat(p50.cliffsDelta()).isEqualTo(1);
-        assertThat(line(comparison, "client:alloc.norm").verdict()).isEqualTo(ComparisonVerdict.EQUIVALENT);
+        assertThat(p50.samples().isPaired()).isTrue();
+        assertThat(p50.ranks().pValue()).isCloseTo(2.0 / 1024, within(1e-9));
+        assertThat(p50.ranks().cliffsDelta()).isEqualTo(1);
+        assertThat(line(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
         assertThat(comparison.differences())
                 .extracting(ManifestDifference::field)
                 .containsExactly("build.gitCommit");
@@ -75,19 +79,18 @@ class RunComparisonsTest {
     @Test
     void shouldCallTheSameImprovedWhenTheSidesAreSwapped() {
         final List<Path> pair = small(7).forks(10).ratio(1.2).writePair(temp);
-        final RunComparison comparison = RunComparisons.of(side(pair.get(1)), side(pair.get(0)), STANDARD);
+        final RunComparison comparison = compare(side(pair.get(1)), side(pair.get(0)), STANDARD);
         assertThat(comparison.design()).isEqualTo(Design.PAIRED);
-        assertThat(line(comparison, "p50").verdict()).isEqualTo(ComparisonVerdict.IMPROVED);
+        assertThat(line(comparison, "p50").verdict()).isEqualTo(Verdict.BETTER);
     }
 
     @Test
     void shouldDecideNothingBetweenTwoSessions() {
-        final RunComparison comparison = RunComparisons.of(
+        final RunComparison comparison = compare(
                 side(small(1).write(temp.resolve("a"))), side(small(2).ratio(2).write(temp.resolve("b"))), STANDARD);
         assertThat(comparison.design()).isEqualTo(Design.SESSION_CONFOUNDED);
-        assertThat(comparison.family()).isZero();
-        final ComparedLine p50 = line(comparison, "p50");
-        assertThat(p50.verdict()).isEqualTo(ComparisonVerdict.SESSION_CONFOUNDED);
+        final Comparison p50 = line(comparison, "p50");
+        assertThat(p50.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
         assertThat(p50.ratio().ratio()).isCloseTo(2, within(0.1));
         assertThat(p50.ratio().low()).isLessThan(2);
         assertThat(p50.holmP()).isNaN();
@@ -95,7 +98,7 @@ class RunComparisonsTest {
 
     @Test
     void shouldTakeTheSessionAsTheSampleWhereThereAreSeveral() {
-        final RunComparison comparison = RunComparisons.of(
+        final RunComparison comparison = compare(
                 side(
                         small(1).write(temp.resolve("a")),
                         small(2).ratio(1.02).write(temp.resolve("b")),
@@ -105,26 +108,25 @@ class RunComparisonsTest {
                         small(5).ratio(1.53).write(temp.resolve("e"))),
                 STANDARD);
         assertThat(comparison.design()).isEqualTo(Design.SESSIONS);
-        final ComparedLine p50 = line(comparison, "p50");
+        final Comparison p50 = line(comparison, "p50");
         assertThat(p50.ratio().baseCount()).isEqualTo(3);
         assertThat(p50.ratio().candidateCount()).isEqualTo(2);
-        assertThat(p50.verdict()).isEqualTo(ComparisonVerdict.REGRESSED);
+        assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
     }
 
     @Test
-    void shouldGiveNoVerdictBelowSixRounds() {
-        final List<Path> pair = small(7).forks(5).ratio(2).writePair(temp);
-        final ComparedLine p50 = line(RunComparisons.of(side(pair.get(0)), side(pair.get(1)), STANDARD), "p50");
-        assertThat(p50.verdict()).isEqualTo(ComparisonVerdict.NO_VERDICT);
-        assertThat(p50.reasons()).containsExactly("5 rounds on both sides: a verdict takes 6");
+    void shouldGiveNoVerdictBelowFourRounds() {
+        final List<Path> pair = small(7).forks(3).ratio(2).writePair(temp);
+        final Comparison p50 = line(compare(side(pair.get(0)), side(pair.get(1)), STANDARD), "p50");
+        assertThat(p50.verdict()).isEqualTo(Verdict.TOO_FEW_ROUNDS);
     }
 
     @Test
     void shouldNotCallEquivalentWhatIsMerelyNotSignificant() {
         final List<Path> pair = small(8).forks(6).spread(0.2, 0).writePair(temp);
-        assertThat(line(RunComparisons.of(side(pair.get(0)), side(pair.get(1)), STANDARD), "p50")
+        assertThat(line(compare(side(pair.get(0)), side(pair.get(1)), STANDARD), "p50")
                         .verdict())
-                .isEqualTo(ComparisonVerdict.INCONCLUSIVE);
+                .isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     private Path plain(
@@ -147,26 +149,29 @@ class RunComparisonsTest {
 
     @Test
     void shouldCompareJmhFilesOfAnyProjectInWhateverUnit() throws IOException {
-        final RunComparison comparison = RunComparisons.of(
+        final RunComparison comparison = compare(
                 side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
                 side(plain("b.json", "parse", "avgt", "us/op", 3)),
                 STANDARD);
-        final ComparedLine time = line(comparison, "time");
+        final Comparison time = line(comparison, "time");
         assertThat(time.ratio().ratio()).isCloseTo(1.5, within(0.01));
-        assertThat(time.verdict()).isEqualTo(ComparisonVerdict.SESSION_CONFOUNDED);
+        assertThat(time.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
         assertThat(comparison.problems()).isEmpty();
     }
 
     @Test
     void shouldNameWhatIsMeasuredInAnotherMode() throws IOException {
-        final RunComparison comparison = RunComparisons.of(
+        final RunComparison comparison = compare(
                 side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
                 side(plain("b.json", "parse", "thrpt", "ops/s", 3)),
                 STANDARD);
         assertThat(comparison.problems())
-                .containsExactly("Parser.parse size=10: the base has time in ns, the candidate has rate in 1/s: it was"
-                        + " measured in another mode; not compared");
-        assertThat(comparison.lines()).extracting(ComparedLine::verdict).containsOnly(ComparisonVerdict.ONE_SIDE_ONLY);
+                .containsExactly(
+                        "Parser.parse size=10: the baseline has time in ns, the candidate has rate in 1/s: it was"
+                                + " measured in another mode; not compared");
+        assertThat(comparison.comparisons())
+                .extracting(Comparison::verdict)
+                .containsOnly(Verdict.MISSING, Verdict.NO_BASELINE);
     }
 
     @Test
@@ -174,7 +179,7 @@ class RunComparisonsTest {
         final Path one = plain("a.json", "parse", "avgt", "ns/op", 2000);
         final Path threads = plain("b.json", "parse", "avgt", "ns/op", 3000);
         Files.writeString(threads, Files.readString(threads).replace("\"threads\": 1", "\"threads\": 8"));
-        assertThatThrownBy(() -> RunComparisons.of(side(one), side(threads), STANDARD))
+        assertThatThrownBy(() -> compare(side(one), side(threads), STANDARD))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("jmh.threads=(none) in the base and 8 in the candidate");
         final String average = Files.readString(one);
@@ -189,15 +194,13 @@ class RunComparisonsTest {
 
     @Test
     void shouldNameWhatOnlyOneSideHas() throws IOException {
-        final RunComparison comparison = RunComparisons.of(
+        final RunComparison comparison = compare(
                 side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
                 side(plain("b.json", "print", "avgt", "ns/op", 3)),
                 STANDARD);
-        assertThat(comparison.lines())
-                .extracting(line -> line.row() + ": " + line.verdict() + ' ' + line.reasons())
-                .containsExactly(
-                        "Parser.parse size=10: ONE_SIDE_ONLY [only in the base]",
-                        "Parser.print size=10: ONE_SIDE_ONLY [only in the candidate]");
+        assertThat(comparison.comparisons())
+                .extracting(line -> line.row() + ": " + line.verdict())
+                .containsExactly("Parser.parse size=10: MISSING", "Parser.print size=10: NO_BASELINE");
     }
 
     @Test
@@ -205,14 +208,14 @@ class RunComparisonsTest {
         final Path one = plain("a.json", "parse", "avgt", "ns/op", 2000);
         final Path copy = Files.copy(one, temp.resolve("b.json"));
         for (final Path other : List.of(one, copy)) {
-            assertThatThrownBy(() -> RunComparisons.of(side(one), side(other), STANDARD))
+            assertThatThrownBy(() -> compare(side(one), side(other), STANDARD))
                     .isInstanceOf(ResultsException.class)
                     .hasMessageContaining("is the same run")
-                    .hasMessageContaining("fizeau aa");
+                    .hasMessageContaining("--against self");
         }
         final Path folder = small(1).write(temp.resolve("run"));
         final Path folderCopy = small(1).write(temp.resolve("copy"));
-        assertThatThrownBy(() -> RunComparisons.of(side(folder), side(folderCopy), STANDARD))
+        assertThatThrownBy(() -> compare(side(folder), side(folderCopy), STANDARD))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("is the same run");
     }
@@ -221,13 +224,12 @@ class RunComparisonsTest {
     void shouldRefuseBothSidesOfOnePairAsSessionsOfOneSide() {
         final List<Path> one = small(1).label("one").writePair(temp.resolve("1"));
         final List<Path> two = small(2).label("two").ratio(2).writePair(temp.resolve("2"));
-        assertThatThrownBy(
-                        () -> RunComparisons.of(side(one.get(0), one.get(1)), side(two.get(0), two.get(1)), STANDARD))
+        assertThatThrownBy(() -> compare(side(one.get(0), one.get(1)), side(two.get(0), two.get(1)), STANDARD))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageStartingWith(one.get(1) + ": and " + one.get(0)
                         + " are both sides of one interleaved run, and both given as the base: ");
-        assertThatThrownBy(() -> RunComparisons.of(
-                        side(small(3).write(temp.resolve("3"))), side(two.get(0), two.get(1)), STANDARD))
+        assertThatThrownBy(
+                        () -> compare(side(small(3).write(temp.resolve("3"))), side(two.get(0), two.get(1)), STANDARD))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("both given as the candidate");
     }
@@ -238,23 +240,22 @@ class RunComparisonsTest {
         final Path first = folder.resolve("jmh/000.json");
         final Path second = folder.resolve("jmh/001.json");
         for (final List<Path> given : List.of(List.of(folder, first), List.of(first, folder), List.of(first, second))) {
-            assertThatThrownBy(() -> RunComparisons.of(side(given.get(0)), side(given.get(1)), STANDARD))
+            assertThatThrownBy(() -> compare(side(given.get(0)), side(given.get(1)), STANDARD))
                     .isInstanceOf(ResultsException.class)
                     .hasMessageStartingWith(given.get(1) + ": is the same run as " + given.get(0));
         }
         final Path other = small(2).write(temp.resolve("other")).resolve("jmh/000.json");
-        assertThat(RunComparisons.of(side(first), side(other), STANDARD).design())
-                .isEqualTo(Design.SESSION_CONFOUNDED);
+        assertThat(compare(side(first), side(other), STANDARD).design()).isEqualTo(Design.SESSION_CONFOUNDED);
     }
 
     @Test
     void shouldTakeFilesBesideAManifestOfAnotherKindForTwoRuns() throws IOException {
         Files.writeString(temp.resolve("manifest.json"), "{\"name\": \"some web page\"}");
-        assertThat(RunComparisons.of(
+        assertThat(compare(
                                 side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
                                 side(plain("b.json", "parse", "avgt", "ns/op", 2001)),
                                 STANDARD)
-                        .lines())
+                        .comparisons())
                 .hasSize(1);
     }
 
@@ -265,7 +266,7 @@ class RunComparisonsTest {
         Files.delete(folder.resolve("manifest.json"));
         Files.delete(copy.resolve("manifest.json"));
         for (final Path other : List.of(copy, folder.resolve("jmh/001.json"), copy.resolve("jmh/001.json"))) {
-            assertThatThrownBy(() -> RunComparisons.of(side(folder), side(other), STANDARD))
+            assertThatThrownBy(() -> compare(side(folder), side(other), STANDARD))
                     .isInstanceOf(ResultsException.class)
                     .hasMessageContaining("is the same run as");
         }
@@ -284,14 +285,14 @@ class RunComparisonsTest {
     void shouldRefuseAnotherParameterUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "aeron-udp", "LOOPBACK");
-        assertThatThrownBy(() -> RunComparisons.of(side(base), side(candidate), STANDARD))
+        assertThatThrownBy(() -> compare(side(base), side(candidate), STANDARD))
                 .isInstanceOf(ResultsException.class)
                 .hasMessage("RoundTripBenchmark.closed: a parameter differs throughout: transport=tcp-nio in the base"
                         + " and aeron-udp in the candidate; not compared (--force compares all the same)");
-        final RunComparison forced = RunComparisons.of(side(base), side(candidate), options(true, "p50"));
-        assertThat(forced.lines()).hasSize(1);
-        assertThat(forced.lines().get(0).row().param("transport")).isEqualTo("aeron-udp");
-        assertThat(forced.lines().get(0).reasons())
+        final RunComparison forced = compare(side(base), side(candidate), options(true, "p50"));
+        assertThat(forced.comparisons()).hasSize(1);
+        assertThat(forced.comparisons().get(0).row().param("transport")).isEqualTo("aeron-udp");
+        assertThat(forced.comparisons().get(0).notes())
                 .containsExactly("forced: transport=tcp-nio in the base and aeron-udp in the candidate");
     }
 
@@ -299,10 +300,10 @@ class RunComparisonsTest {
     void shouldRefuseAnotherTopologyUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "tcp-nio", "NETWORK");
-        assertThatThrownBy(() -> RunComparisons.of(side(base), side(candidate), STANDARD))
+        assertThatThrownBy(() -> compare(side(base), side(candidate), STANDARD))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("topology LOOPBACK in a and NETWORK in b");
-        assertThat(RunComparisons.of(side(base), side(candidate), options(true)).differences())
+        assertThat(compare(side(base), side(candidate), options(true)).differences())
                 .extracting(ManifestDifference::field)
                 .containsExactly("topology");
     }
@@ -317,16 +318,13 @@ class RunComparisonsTest {
         }
         final Side one = side(base.get(0), base.get(1));
         final Side other = side(candidate.get(0), candidate.get(1));
-        assertThatThrownBy(() -> RunComparisons.of(one, other, STANDARD))
+        assertThatThrownBy(() -> compare(one, other, STANDARD))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage("machine A Processor, 2 processors in a and Another, 2 processors in c: the difference may"
+                .hasMessage("machine A Processor, 2 CPUs in a and Another, 2 CPUs in c: the difference may"
                         + " be the machines'; --force compares all the same");
-        assertThat(line(RunComparisons.of(one, other, options(true)), "p50")
-                        .verdict()
-                        .isDecided())
+        assertThat(line(compare(one, other, options(true)), "p50").verdict().isTested())
                 .isTrue();
-        assertThat(RunComparisons.of(side(base.get(0)), side(candidate.get(0)), STANDARD)
-                        .design())
+        assertThat(compare(side(base.get(0)), side(candidate.get(0)), STANDARD).design())
                 .isEqualTo(Design.SESSION_CONFOUNDED);
     }
 
@@ -336,20 +334,21 @@ class RunComparisonsTest {
                 side(plain("a.json", "parse", "thrpt", "a/op", 2000), plain("b.json", "parse", "thrpt", "b/op", 2000));
         final Side candidate =
                 side(plain("c.json", "parse", "thrpt", "a/op", 2001), plain("d.json", "parse", "thrpt", "a/op", 2002));
-        assertThatThrownBy(() -> RunComparisons.of(base, candidate, STANDARD))
+        assertThatThrownBy(() -> compare(base, candidate, STANDARD))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage("Parser.parse size=10: score is in a/op or b/op in the base and in a/op in the candidate,"
-                        + " which cannot be converted; not compared");
+                .hasMessage(
+                        "Parser.parse size=10: score has the units a/op and b/op, which cannot be converted; not compared");
     }
 
     @Test
     void shouldNameAMetricThatNoRowHas() {
         final List<Path> pair = small(7).writePair(temp);
-        final RunComparison comparison =
-                RunComparisons.of(side(pair.get(0)), side(pair.get(1)), options(false, "p50", "p77"));
+        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50", "p77"));
         assertThat(comparison.problems()).hasSize(1);
-        assertThat(comparison.problems().get(0)).startsWith("metric p77: no row has it; there are: p50, ");
-        assertThat(comparison.lines()).extracting(line -> line.measure().name()).containsOnly("p50");
+        assertThat(comparison.problems().get(0)).startsWith("metric p77: no compared row has it; known metrics: p50, ");
+        assertThat(comparison.comparisons())
+                .extracting(line -> line.metric().id())
+                .containsOnly("p50");
     }
 
     /** Writes a fork of one side. */
@@ -385,8 +384,8 @@ class RunComparisonsTest {
         final List<Path> pair = pair(
                 "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[%f]]}",
                 "{\"score\": 1, \"scoreUnit\": \"ops/ms\", \"rawData\": [[%f]]}", "thrpt");
-        final ComparedLine rate = line(RunComparisons.of(side(pair.get(0)), side(pair.get(1)), STANDARD), "rate");
-        assertThat(rate.verdict()).isEqualTo(ComparisonVerdict.IMPROVED);
+        final Comparison rate = line(compare(side(pair.get(0)), side(pair.get(1)), STANDARD), "rate");
+        assertThat(rate.verdict()).isEqualTo(Verdict.BETTER);
         assertThat(rate.ratio().ratio()).isCloseTo(1000, within(1e-6));
         assertThat(rate.worseBy()).isNegative();
     }
@@ -405,14 +404,14 @@ class RunComparisonsTest {
             }
             pair.add(builder.write());
         }
-        final RunComparison comparison = RunComparisons.of(side(pair.get(0)), side(pair.get(1)), options(false, "p50"));
-        final Map<String, ComparedLine> lines = comparison.lines().stream()
+        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50"));
+        final Map<String, Comparison> lines = comparison.comparisons().stream()
                 .collect(Collectors.toMap(line -> line.row().param("transport"), line -> line));
-        assertThat(lines.get("aeron-udp").verdict()).isEqualTo(ComparisonVerdict.INVALID);
-        assertThat(lines.get("aeron-udp").reasons())
-                .containsExactly("candidate: conformance kit FAILED: shouldKeepOrder");
-        assertThat(lines.get("tcp-nio").verdict()).isEqualTo(ComparisonVerdict.EQUIVALENT);
-        assertThat(comparison.family()).isEqualTo(1);
+        assertThat(lines.get("aeron-udp").verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(lines.get("aeron-udp").notes())
+                .containsExactly("candidate: conformance tests failed: shouldKeepOrder");
+        assertThat(lines.get("tcp-nio").verdict()).isEqualTo(Verdict.EQUIVALENT);
+        assertThat(lines.get("tcp-nio").family()).isEqualTo(1);
     }
 
     @Test
@@ -424,17 +423,17 @@ class RunComparisonsTest {
                 Map.of(
                         "background",
                         1.0,
-                        "a:alloc.norm",
+                        "client:alloc.norm",
                         isBase ? 0.0 : 24.0 + round,
-                        "b:alloc.norm",
+                        "server:alloc.norm",
                         isBase ? 0.002 : 0.02)));
         for (final Path folder : pair) {
             inBytes(folder);
         }
         final RunComparison comparison =
-                RunComparisons.of(side(pair.get(0)), side(pair.get(1)), options(false, "a:alloc.norm", "b:alloc.norm"));
-        assertThat(line(comparison, "a:alloc.norm").verdict()).isEqualTo(ComparisonVerdict.REGRESSED);
-        assertThat(line(comparison, "b:alloc.norm").verdict()).isEqualTo(ComparisonVerdict.EQUIVALENT);
+                compare(side(pair.get(0)), side(pair.get(1)), options(false, "client:alloc.norm", "server:alloc.norm"));
+        assertThat(line(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.WORSE);
+        assertThat(line(comparison, "server:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
     }
 
     private static void inBytes(final Path folder) {
@@ -454,12 +453,10 @@ class RunComparisonsTest {
                 round,
                 "RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio"),
-                Map.of("cpu.norm", isBase ? 0.0 : 5.0 + round)));
-        final ComparedLine cost =
-                line(RunComparisons.of(side(pair.get(0)), side(pair.get(1)), options(false, "cpu.norm")), "cpu.norm");
-        assertThat(cost.verdict()).isEqualTo(ComparisonVerdict.NO_VERDICT);
-        assertThat(cost.reasons()).containsExactly("0 in 6 of 12 forks: there is no ratio to nothing");
-        assertThat(cost.ratio().ratio()).isNaN();
-        assertThat(cost.cliffsDelta()).isEqualTo(1);
+                Map.of("client:cpu.norm", isBase ? 0.0 : 5.0 + round)));
+        final Comparison cost = line(
+                compare(side(pair.get(0)), side(pair.get(1)), options(false, "client:cpu.norm")), "client:cpu.norm");
+        assertThat(cost.verdict()).isEqualTo(Verdict.NO_RATIO);
+        assertThat(cost.quotient()).isNaN();
     }
 }

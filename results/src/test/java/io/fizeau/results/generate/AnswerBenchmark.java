@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * How long does a user wait for an answer? Makes up a pair of runs and times {@code compare}, {@code report} and {@code show} as whole
+ * How long does a user wait for an answer? Makes up a pair of runs and times {@code compare} and {@code show} as whole
  * processes, with the start of Java, started as {@code ./fizeau} starts them. docs/comparing.md has the command.
  */
 public final class AnswerBenchmark {
@@ -39,9 +39,11 @@ public final class AnswerBenchmark {
             final Path page = folder.resolve("page.html");
             time("show", List.of("show", sides.get(0)));
             time("compare", List.of("compare", sides.get(0), sides.get(1)));
-            time("report of a run", List.of("report", sides.get(0), "--out", page.toString()));
+            time("report of a run", List.of("show", "--html", sides.get(0), "--out", page.toString()));
             System.out.println("  " + Files.size(page) / 1000 + " kB");
-            time("report of a comparison", List.of("report", sides.get(0), sides.get(1), "--out", page.toString()));
+            time(
+                    "report of a comparison",
+                    List.of("compare", "--html", sides.get(0), sides.get(1), "--out", page.toString()));
             System.out.println("  " + Files.size(page) / 1000 + " kB");
         } finally {
             ScratchDirectory.delete(folder);

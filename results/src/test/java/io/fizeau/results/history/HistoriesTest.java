@@ -1,6 +1,7 @@
 package io.fizeau.results.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.history.Histories.HistoryOptions;
@@ -16,8 +17,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HistoriesTest {
     private static Histories histories(final List<Run> runs, final HistoryOptions options) {
@@ -43,8 +47,8 @@ class HistoriesTest {
         assertThat(history.points())
                 .extracting(HistoryPoint::run)
                 .containsExactly("r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8", "r9");
-        assertThat(history.points().get(4).value().median()).isEqualTo(8_005);
-        assertThat(history.points().get(4).value().count()).isEqualTo(2);
+        assertThat(history.points().get(4).value().forks().median()).isEqualTo(8_005);
+        assertThat(history.points().get(4).value().forks().count()).isEqualTo(2);
         assertThat(history.points().get(4).commit()).isEqualTo("0123456789abcdef");
         assertThat(history.measure().unit()).isEqualTo("ns");
     }
@@ -57,9 +61,9 @@ class HistoriesTest {
         }
         final ChangePoint change = only(histories(runs, P50)).changes().get(0);
         assertThat(change.point()).isEqualTo(12);
-        assertThat(change.before()).isEqualTo(8_010);
-        assertThat(change.after()).isEqualTo(9_010);
-        assertThat(change.ratio()).isEqualTo(9_010.0 / 8_010);
+        assertThat(change.before()).isCloseTo(8_010, within(1e-6));
+        assertThat(change.after()).isCloseTo(9_010, within(1e-6));
+        assertThat(change.ratio()).isCloseTo(9_010.0 / 8_010, within(1e-6));
         assertThat(change.pValue()).isLessThanOrEqualTo(0.05);
         assertThat(change.machineChanges()).isEmpty();
     }
@@ -76,10 +80,11 @@ class HistoriesTest {
                             : builder.kit(0, "FAILED", "it lost one").write()));
         }
         final History history = only(histories(runs, P50));
-        assertThat(history.points().get(7).validity().reasons()).containsExactly("conformance kit FAILED: it lost one");
+        assertThat(history.points().get(7).validity().reasons())
+                .containsExactly("conformance tests failed: it lost one");
         assertThat(history.points().get(7).counts()).isFalse();
         assertThat(history.changes()).extracting(ChangePoint::point).containsExactly(8);
-        assertThat(history.changes().get(0).before()).isEqualTo(8_010);
+        assertThat(history.changes().get(0).before()).isCloseTo(8_010, within(1e-6));
     }
 
     @Test
@@ -196,14 +201,14 @@ class HistoriesTest {
                 .closed(0, "aeron-udp", 7_000)
                 .oneWay(0, "tcp-nio", "each", 1e6);
         final List<Run> runs = List.of(RunReader.read(builder.write()));
-        assertThat(histories(runs, HistoryOptions.of("")).rows()).hasSize(4);
-        assertThat(histories(runs, options("", "tcp-nio", Map.of(), "")).rows()).hasSize(3);
+        assertThat(histories(runs, HistoryOptions.of("")).rows()).hasSize(7);
+        assertThat(histories(runs, options("", "tcp-nio", Map.of(), "")).rows()).hasSize(5);
         assertThat(histories(runs, options("roundtrip", "tcp-nio?wait=select", Map.of(), ""))
                         .rows())
-                .hasSize(1);
+                .hasSize(2);
         assertThat(histories(runs, options("", "", Map.of("transport", "tcp-nio"), ""))
                         .rows())
-                .hasSize(2);
+                .hasSize(3);
         assertThat(histories(runs, options("", "", Map.of("sends", "each"), "test"))
                         .rows())
                 .hasSize(0);
@@ -213,7 +218,7 @@ class HistoriesTest {
         assertThat(histories(runs, options("", "tcp", Map.of(), "")).problems().get(0))
                 .startsWith("no row is meant by the options; there are: RoundTripBenchmark.closed aeron-udp,");
         assertThat(histories(runs, HistoryOptions.of("p98")).problems().get(0))
-                .startsWith("no row has a measure p98; there are: p50, ");
+                .startsWith("no row has a metric p98; there are: p50, ");
         assertThat(histories(runs, options("", "", Map.of(), "other")).problems())
                 .containsExactly("no run with the label other is there");
     }
@@ -238,7 +243,7 @@ class HistoriesTest {
     @Test
     void shouldSayFromHowManyRunsOnAChangeIsLookedFor() {
         assertThat(only(histories(List.of(run(1, 8_000)), P50)).remarks())
-                .containsExactly("no change is looked for below 8 valid runs");
+                .containsExactly("change-point detection needs 8 valid runs");
     }
 
     private static HistoryOptions options(
@@ -254,8 +259,83 @@ class HistoriesTest {
             runs.add(run(day, (day <= 8 ? 8_000 : 9_000) + day % 3 * 10));
         }
         final History history = only(histories(runs, HistoryOptions.of("p99.99")));
-        assertThat(history.points()).allMatch(point -> point.value().isMedianUncertain());
+        assertThat(history.points()).allMatch(point -> point.value().isUncertain());
         assertThat(history.changes()).isEmpty();
+    }
+
+    @Test
+    void shouldSeparateImpairmentsAndJoinOldAndNewRunsOverTheSameLink() {
+        final RunFolderBuilder old = builder(2, 42e6);
+        old.manifest().put("impairment", "delay=20ms over tun");
+        final RunFolderBuilder noted = builder(3, 42e6).note("impairment", "delay=20ms:seed=7");
+        final RunFolderBuilder current = builder(4, 42e6);
+        current.manifest()
+                .get("forks")
+                .forEach(fork -> fork.withObject("/params").put("impair", "delay=20ms"));
+
+        assertThat(series(builder(1, 19e3), old, noted, current))
+                .containsExactly(List.of("r1"), List.of("r2", "r3", "r4"));
+    }
+
+    @Test
+    void shouldAggregateForksAsTheMetricDeclares() {
+        final List<Run> runs = List.of(
+                RunReader.read(builder(1, 1_000).closed(2, "tcp-nio", 8_000).write()));
+        assertThat(only(histories(runs, P50)).points().get(0).value().value()).isCloseTo(2_000, within(1e-6));
+        assertThat(only(histories(runs, HistoryOptions.of("max")))
+                        .points()
+                        .get(0)
+                        .value()
+                        .value())
+                .isEqualTo(24_000);
+    }
+
+    @Test
+    void shouldSeparateNetworks() {
+        assertThat(series(
+                        builder(1, 8e3),
+                        builder(2, 9e4).hosts("a", "b"),
+                        builder(3, 9e5).hosts("a", "c"),
+                        builder(4, 9e4).hosts("a", "b")))
+                .containsExactly(List.of("r1"), List.of("r2", "r4"), List.of("r3"));
+    }
+
+    @Test
+    void shouldSeparateVariantsOfTheSameNameAndShowTheirOwnCommit() {
+        final RunFolderBuilder first = variant(1, "-XX:+UseZGC");
+        first.manifest().withObject("/variants/0/build").put("gitCommit", "other");
+
+        assertThat(series(first, variant(2, "-XX:+UseG1GC"), variant(3, "-XX:+UseZGC")))
+                .containsExactly(List.of("r1", "r3"), List.of("r2"));
+        assertThat(only(histories(List.of(RunReader.read(first.write())), P50)).points())
+                .extracting(HistoryPoint::commit)
+                .containsExactly("other");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"clients, balancing:mean p99", "failover, failover:gap", "codecs, codec:whole codec:encode codec:decode"
+    })
+    void shouldFollowThePrimaryMetricsOfTheSuite(final String name, final String metrics) {
+        final Run run = RunReader.read(Path.of("reference", name + ".zip"));
+        assertThat(histories(List.of(run), HistoryOptions.of("")).rows().stream()
+                        .map(history -> history.measure().name())
+                        .distinct())
+                .containsExactly(metrics.split(" ", -1));
+    }
+
+    private RunFolderBuilder variant(final int day, final String jvmArg) {
+        final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve("r" + day)).transport("tcp-nio", "spinning");
+        builder.manifest().put("startedAt", "2026-01-0" + day + "T00:00:00Z");
+        return builder.useVariant("gc", jvmArg).closed(0, "tcp-nio", 8_000);
+    }
+
+    private static List<List<String>> series(final RunFolderBuilder... builders) {
+        final List<Run> runs = Stream.of(builders)
+                .map(builder -> RunReader.read(builder.write()))
+                .toList();
+        return histories(runs, P50).rows().stream()
+                .map(history -> history.points().stream().map(HistoryPoint::run).toList())
+                .toList();
     }
 
     private Run run(final int day, final double p50Ns) {

@@ -3,9 +3,9 @@ package io.fizeau.results.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.fizeau.results.metric.Measure.Direction;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Direction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.compare.RunComparisons;
-import io.fizeau.results.compare.RunComparisons.ComparisonOptions;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
@@ -50,11 +51,12 @@ class ReportInChromiumIT {
         final Run other = ReportFixture.everything(temp.resolve("other"), 2);
         page = Files.writeString(
                 temp.resolve("report.html"),
-                RunReport.of(run, List.of(), "test").html());
+                RunReport.of(RunEvaluation.of(run), List.of(), "test").html());
         comparison = Files.writeString(
                 temp.resolve("comparison.html"),
                 ComparisonReport.of(
-                                RunComparisons.of(Side.of(run), Side.of(other), ComparisonOptions.standard()), "test")
+                                RunComparisons.of(Side.of(run), Side.of(other), ComparisonOptions.DEFAULT, false),
+                                "test")
                         .html());
         browser = List.of(Chromium.start(Chromium.program().orElseThrow(), temp.resolve("profile")));
     }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.compare.RunComparisons;
-import io.fizeau.results.compare.RunComparisons.ComparisonOptions;
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.report.Chart.Mark;
 import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.Run;
@@ -51,9 +52,9 @@ class RunReportTest {
 
         assertThat(titles(html))
                 .containsExactly(
-                        "Answer", "Results", "Percentiles", "Load", "Goodput and loss", "Round order", "Manifest");
+                        "Summary", "Results", "Percentiles", "Load", "Goodput and loss", "Round order", "Manifest");
         assertThat(html)
-                .contains("Closed round trip, 32 B, spinning: percentiles.")
+                .contains("Round trip, 32 B: percentiles.")
                 .contains("theory: mathis")
                 .contains("why it failed")
                 .contains("no answer within 5000 ms")
@@ -68,7 +69,8 @@ class RunReportTest {
                 .oneWay(0, "tcp-nio", "gathered", 1e6)
                 .write();
 
-        assertThat(titles(html(RunReader.read(folder)))).containsExactly("Results", "Round order", "Manifest");
+        assertThat(titles(html(RunReader.read(folder))))
+                .containsExactly("Summary", "Results", "Round order", "Manifest");
     }
 
     @Test
@@ -140,7 +142,7 @@ class RunReportTest {
         final Path log = temp.resolve("run/histograms/000-service.hlog");
         Files.writeString(log, Files.readString(log).substring(0, 900));
 
-        final Report report = RunReport.of(RunReader.read(temp.resolve("run")), List.of(), "test");
+        final Report report = RunReport.of(RunEvaluation.of(RunReader.read(temp.resolve("run"))), List.of(), "test");
 
         assertThat(report.problems())
                 .singleElement()
@@ -155,7 +157,7 @@ class RunReportTest {
         final Run candidate = ReportFixture.everything(temp.resolve("candidate"), 2);
 
         final String html = ComparisonReport.of(
-                        RunComparisons.of(Side.of(base), Side.of(candidate), ComparisonOptions.standard()), "test")
+                        RunComparisons.of(Side.of(base), Side.of(candidate), ComparisonOptions.DEFAULT, false), "test")
                 .html();
 
         assertThat(titles(html)).containsExactly("Verdicts", "Percentiles", "Manifests", "Round order");
@@ -165,7 +167,7 @@ class RunReportTest {
         assertThat(lines.get(1).path("colour")).isEqualTo(lines.get(0).path("colour"));
         assertThat(lines.get(1).path("style")).isNotEqualTo(lines.get(0).path("style"));
         assertThat(html)
-                .contains("SESSION-CONFOUNDED")
+                .contains("session-confounded")
                 .contains("manifest of base")
                 .contains("manifest of candidate");
     }
@@ -183,14 +185,14 @@ class RunReportTest {
         final Run run = RunReader.read(others.remove(2));
         others.add(Files.createDirectory(temp.resolve("20260101T000000Z-broken")));
 
-        final String html = RunReport.of(run, others, "test").html();
+        final String html = RunReport.of(RunEvaluation.of(run), others, "test").html();
 
         assertThat(titles(html)).contains("History");
         assertThat(html).contains("p50 over the runs beside this one");
     }
 
     private static String html(final Run run) {
-        return RunReport.of(run, List.of(), "test").html();
+        return RunReport.of(RunEvaluation.of(run), List.of(), "test").html();
     }
 
     private static List<String> titles(final String html) {

@@ -3,6 +3,7 @@ package io.fizeau.results.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.results.RunFolderBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,11 +93,33 @@ class RunPartsTest {
     }
 
     @Test
+    void shouldMergeVariantsAndKeepAFailedTckOfAnyPart() {
+        for (int part = 0; part < 3; part++) {
+            RunFolderBuilder builder =
+                    new RunFolderBuilder(run.resolve("parts/" + part + "/run")).transport("udp", "spinning");
+            builder.useVariant("a").closed(0, "udp", 100);
+            builder.kit(0, part == 1 ? "FAILED" : "PASSED", "");
+            builder.useVariant("b").closed(0, "udp", 100).write();
+        }
+
+        Run merged = RunReader.read(run);
+
+        assertThat(merged.manifest().comparison().variants())
+                .extracting(Variant::name)
+                .containsExactly("a", "b");
+        assertThat(merged.rows())
+                .allMatch(row -> row.forks().size() == 3)
+                .extracting(
+                        row -> merged.transport(row.key()).orElseThrow().kit().verdict())
+                .containsExactly("PASSED", "FAILED");
+    }
+
+    @Test
     void shouldRefuseAnOrdinaryRun() throws IOException {
         Files.delete(run.resolve("job.json"));
 
         assertThatThrownBy(() -> new RunParts(RunFiles.open(run)))
                 .isInstanceOf(ResultsException.class)
-                .hasMessageContaining("fizeau submit");
+                .hasMessageContaining("--slurm");
     }
 }

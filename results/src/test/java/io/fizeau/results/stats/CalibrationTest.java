@@ -29,7 +29,7 @@ class CalibrationTest {
                 reference[round] = shared * Math.exp(forkSd * noise(random, skewed));
                 candidate[round] = shared * trueRatio * Math.exp(forkSd * noise(random, skewed));
             }
-            final PairedRatio ratio = PairedRatio.of(reference, candidate);
+            final RatioEstimate ratio = RatioEstimate.paired(reference, candidate);
             found += ratio.pValue() < 0.05 ? 1 : 0;
             covered += ratio.low() <= trueRatio && trueRatio <= ratio.high() ? 1 : 0;
         }

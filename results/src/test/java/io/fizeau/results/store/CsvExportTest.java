@@ -42,18 +42,20 @@ class CsvExportTest {
         assertThat(heading(out, "runs"))
                 .isEqualTo(
                         "run,label,started_at,ended_at,complete,incomplete_reason,profile,topology,version,commit,cpu,"
-                                + "processors,kernel,jdk,command,interleaved_id,side");
+                                + "processors,kernel,jdk,command,interleaved_id,side,hosts");
         assertThat(heading(out, "rows"))
-                .isEqualTo("run,row,benchmark,benchmark_full,mode,transport,regime,message_bytes,rate,impair,params,"
-                        + "forks_ok,forks_failed,valid,reasons,remarks");
+                .isEqualTo(
+                        "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"
+                                + "forks_ok,forks_failed,valid,reasons,warnings");
         assertThat(heading(out, "forks"))
                 .isEqualTo(
-                        "run,row,benchmark,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"
+                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"
                                 + "uncertain,basis");
         assertThat(heading(out, "percentiles"))
                 .isEqualTo(
-                        "run,row,benchmark,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,basis");
-        assertThat(heading(out, "edges")).isEqualTo("run,transport,message_bytes,held_per_s,failed_per_s,state,why");
+                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,basis");
+        assertThat(heading(out, "edges"))
+                .isEqualTo("run,variant,transport,message_bytes,impair,part,held_per_s,failed_per_s,state,why");
         assertThat(out.resolve("colours.json")).content().contains("\"tcp-nio\"");
         try (Stream<Path> files = Files.list(out)) {
             assertThat(files).hasSize(StoreTable.values().length + 1);
@@ -75,20 +77,20 @@ class CsvExportTest {
                 .content()
                 .contains(
                         "20260103T101112Z-csv,0,RoundTripBenchmark.closed,io.fizeau.bench.suite.RoundTripBenchmark.closed,"
-                                + "sample,tcp-nio,spinning,32,,,\"{\"\"messageBytes\"\":\"\"32\"\",\"\"transport\"\":\"\"tcp-nio\"\"}\","
+                                + "sample,,tcp-nio,spinning,32,,,\"{\"\"messageBytes\"\":\"\"32\"\",\"\"transport\"\":\"\"tcp-nio\"\"}\","
                                 + "3,1,true,,\"1 of 4 forks failed: it \"\"broke\"\",\nbadly\"")
                 .contains(",OpenLoopBenchmark.offered,", ",tcp-nio,spinning,32,10000,,");
         assertThat(out.resolve("forks.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,tcp-nio,32,,,3,1,p50,ns,less,8001,true,false,raw\r\n",
-                        "20260103T101112Z-csv,1,RoundTripBenchmark.closed,udp?mtu=1400,32,,,1,0,p50,ns,less,8800,",
-                        ",tcp-nio,32,10000,,2,0,p99,ns,less,12000.25,")
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,3,1,p50,ns,lower,8001,true,false,raw\r\n",
+                        "20260103T101112Z-csv,1,RoundTripBenchmark.closed,,udp?mtu=1400,32,,,1,0,p50,ns,lower,8800,",
+                        ",tcp-nio,32,10000,,2,0,p99,ns,lower,12000.25,")
                 .doesNotContain("NaN", "E-", "null");
         assertThat(out.resolve("percentiles.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,tcp-nio,32,,,0,sample,50,8000,1020,true,raw\r\n");
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,0,sample,50,8000,1020,true,raw\r\n");
     }
 
     @Test

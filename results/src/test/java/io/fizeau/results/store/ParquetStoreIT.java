@@ -253,8 +253,8 @@ class ParquetStoreIT {
         final Path ledger = store.resolve("store.json");
         final String text = Files.readString(ledger);
 
-        Files.writeString(ledger, text.replace("fizeau.store/2", "fizeau.store/1"));
-        assertRefuses("has schema \"fizeau.store/1\"; this version reads \"fizeau.store/2\"", run);
+        Files.writeString(ledger, text.replace("fizeau.store/4", "fizeau.store/1"));
+        assertRefuses("has schema \"fizeau.store/1\"; this version reads \"fizeau.store/4\"", run);
         Files.writeString(ledger, text.substring(0, text.length() / 2));
         assertRefuses("is not JSON, or half a file", run);
         Files.delete(ledger);
@@ -318,6 +318,10 @@ class ParquetStoreIT {
     private Path sweep() {
         final RunFolderBuilder builder =
                 new RunFolderBuilder(runs.resolve("sweep")).transport("tcp-nio", "spinning", "reliable");
+        builder.useVariant("zgc", "-XX:+UseZGC")
+                .manifest()
+                .withObject("/variants/0/server")
+                .put("collector", "Z");
         builder.openLoop(0, "tcp-nio", "10000", 10_000, 10_000, 0, 9_000, 12_000);
         builder.manifest().put("startedAt", "2026-03-01T00:00:00Z");
         final var edge = builder.manifest().putObject("sweep").putArray("edges").addObject();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,6 +44,21 @@ class StoreQueryTest {
         assertThat(ask("SELECT params['rate'] FROM rows WHERE rate = 10000 LIMIT 1"))
                 .containsExactly(List.of("10k"));
         assertThat(ask("SELECT count(*) FROM edges")).containsExactly(List.of(0L));
+    }
+
+    @Test
+    void shouldJoinForksWithVariantsAndExposeTheKindsOfFindings() {
+        final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve("gc")).transport("udp", "spinning");
+        builder.useVariant("g1", "-XX:+UseG1GC").closed(0, "udp", 100);
+        builder.kit(0, "FAILED", "order").useVariant("zgc", "-XX:+UseZGC").closed(0, "udp", 200);
+        builder.kit(0, "PASSED", "").manifest().put("baseline", "zgc");
+        ParquetStore.update(List.of(builder.write()), store, false, new Progress(line -> {}, () -> 0));
+
+        assertThat(ask("SELECT jvm_args, baseline, value FROM forks JOIN variants USING (run, variant)"
+                        + " WHERE metric = 'p50' ORDER BY value"))
+                .containsExactly(List.of("-XX:+UseG1GC", false, 100.0), List.of("-XX:+UseZGC", true, 200.0));
+        assertThat(ask("SELECT variant, kind, details['detail'] FROM findings WHERE run = 'gc'"))
+                .containsExactly(List.of("zgc", "TCK_FAILED", "order"));
     }
 
     @Test

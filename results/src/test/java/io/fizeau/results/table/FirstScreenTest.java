@@ -2,10 +2,16 @@ package io.fizeau.results.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,24 +22,22 @@ class FirstScreenTest {
     @Test
     void shouldAnswerInOneSentenceForEachGroup() {
         assertThat(screen(rounds(6)))
-                .contains("round trip, 32 B, spinning: compared with tcp-nio, shm is 39.9 times as fast;"
-                        + " udp takes 50 % more time. As fast as tcp-nio: uds.")
-                .contains("39.9 times as fast (", "50 % more time (")
-                .contains(" as fast\n");
+                .contains("Round trip, 32 B: p50 compared with tcp-nio (8.02 us): udp is worse (12.0 us, 50 % higher);"
+                        + " shm is better (201 ns, 39.9 times lower); uds is equivalent (8.03 us).");
     }
 
     @Test
     void shouldSayHowManyRoundsAVerdictNeeds() {
         assertThat(screen(rounds(2)))
-                .contains("no verdict from 2 rounds with a value of both. A verdict needs 6: give more --rounds.")
-                .contains("39.9 times as fast, no verdict");
+                .contains(
+                        "no verdict for shm (201 ns), udp (12.0 us), uds (8.01 us), because a verdict needs 4 rounds.");
     }
 
     @Test
     void shouldSayWhyThereIsNothingToCompareWith() {
         assertThat(screen(rounds(6).kit(0, "FAILED", "shouldKeepOrder")))
-                .contains("no verdict, because tcp-nio is invalid: conformance kit FAILED.")
-                .contains("tcp-nio: conformance kit FAILED: shouldKeepOrder");
+                .contains("compared with tcp-nio (invalid)", "because the baseline is invalid.")
+                .contains("tcp-nio: conformance tests failed: shouldKeepOrder");
     }
 
     @Test
@@ -44,7 +48,10 @@ class FirstScreenTest {
                 .oneWay(0, "tcp-nio", "gathered", 1e6)
                 .oneWay(0, "uds", "gathered", 2e6);
 
-        assertThat(screen(run)).contains("2.00M").doesNotContain("raw p50 of a round trip");
+        assertThat(screen(run))
+                .contains("2.00M")
+                .doesNotContainIgnoringCase("round trip")
+                .doesNotContain("p50");
     }
 
     @Test
@@ -53,7 +60,7 @@ class FirstScreenTest {
         run.oneWay(0, "tcp-nio", "gathered", 1e6).note("clientBatchBytes", "8192");
         run.oneWay(0, "uds", "gathered", 2e6).note("clientBatchBytes", "8192");
         run.oneWay(0, "shm", "gathered", 3e6);
-        assertThat(screen(run)).containsPattern("2.00M +8192 B").doesNotContain("different batch sizes");
+        assertThat(screen(run)).doesNotContain("different batch sizes");
 
         run.oneWay(0, "udp", "gathered", 1e6).note("clientBatchBytes", "1408");
         assertThat(screen(run)).contains("different batch sizes: tcp-nio 8192 B, udp 1408 B, uds 8192 B.");
@@ -66,6 +73,36 @@ class FirstScreenTest {
                         .note("serverDriver", "dedicated")
                         .note("serverDriverUnpinned", "1")))
                 .contains("uds: client invoker, server dedicated (threads not pinned)");
+    }
+
+    @Test
+    void shouldNameWhatDiffersBetweenVariantsAndTheLink() {
+        final SuiteRunBuilder run = new SuiteRunBuilder(temp);
+        for (final String collector : List.of("G1", "Z")) {
+            final ObjectNode variant =
+                    run.variant(collector.toLowerCase(Locale.ROOT)).put("transport", "tcp-nio");
+            variant.putArray("jvmArgs").add("-XX:+Use" + collector + "GC");
+            variant.putObject("jvm").put("javaVersion", "17").put("collector", collector);
+            variant.putObject("server").put("javaVersion", "17").put("collector", "G1");
+            run.row(
+                    Suites.ROUND_TRIP,
+                    Map.of("variant", collector.toLowerCase(Locale.ROOT), "impair", "delay=20ms"),
+                    1);
+        }
+
+        assertThat(screen(run.folder()))
+                .contains("Round trip, 32 B, link delay=20ms: p50 compared with g1")
+                .contains("g1: G1, -XX:+UseG1GC z: ZGC (client) and G1 (server), -XX:+UseZGC\n")
+                .contains("Client and server use different JVMs in z: ZGC and G1.")
+                .containsPattern("z .* 700 ns/800 ns ");
+    }
+
+    @Test
+    void shouldNameTheLinkOfAnOlderRunFromItsManifest() {
+        final RunFolderBuilder run = rounds(1);
+        run.manifest().put("impairment", "delay=20ms over tun");
+
+        assertThat(screen(run)).contains("Round trip, 32 B, link delay=20ms: ");
     }
 
     private RunFolderBuilder rounds(final int rounds) {

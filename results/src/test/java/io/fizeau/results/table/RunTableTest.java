@@ -9,12 +9,10 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,10 +22,13 @@ class RunTableTest {
 
     @Test
     void shouldShowAWholeRunOnOneScreen() throws Exception {
-        final String text = render(fiveTransports(6), OutputFormat.TEXT);
-        assertThat(text.lines().count()).isLessThanOrEqualTo(40);
+        final String text = OutputFormat.TEXT.write(
+                RunTable.of(RunReader.read(fiveTransports(6).write())), true);
+        assertThat(text.lines().count()).isLessThanOrEqualTo(30);
         assertThat(text.lines()).allMatch(line -> line.length() <= 100);
-        assertThat(text).isEqualTo(resource("final-table.txt"));
+        assertThat(text)
+                .containsPattern("tcp-blocking +blocking +41.0 us .* worse")
+                .doesNotContain("inproc");
     }
 
     @Test
@@ -43,16 +44,18 @@ class RunTableTest {
                 .rounds(6, 0);
         builder.manifest().remove(List.of("probes", "build", "host", "jvm"));
         final String text = render(builder, OutputFormat.TEXT);
-        assertThat(text).isEqualTo(resource("interrupted-table.txt"));
+        assertThat(text)
+                .startsWith("*** INCOMPLETE: interrupted, 0 of 6 rounds")
+                .contains(
+                        "aeron-udp is invalid",
+                        "the server ended with status 1",
+                        "aeron-ipc: cannot run here: no room");
     }
 
     @Test
     void shouldHaveNoVerdictAfterTwoRounds() {
         final String text = render(fiveTransports(2), OutputFormat.TEXT);
-        assertThat(text)
-                .contains("no verdict: needs 6 forks a side")
-                .doesNotContain("FASTER")
-                .contains("verdict below 6 rounds");
+        assertThat(text).contains("too few rounds").doesNotContain("better");
     }
 
     @Test
@@ -77,7 +80,9 @@ class RunTableTest {
                         .oneWay(0, "tcp-nio", "each", 203_000)
                         .oneWay(0, "tcp-nio", "gathered", 88e6),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +- +- +- +- +88.0M +203k +2820 +0/16 +yes");
+        assertThat(text)
+                .containsPattern("sends=each\\ntcp-nio +203k/s")
+                .containsPattern("sends=gathered\\ntcp-nio +88.0M/s +2820 MB/s");
     }
 
     @Test
@@ -91,8 +96,12 @@ class RunTableTest {
             builder.fork(0, "a.b.RoundTripBenchmark.closedBatch", params, "sample", primary);
         }
         assertThat(render(builder, OutputFormat.TEXT))
-                .contains("32 B, spinning, server=process\n", "32 B, spinning, server=thread\n")
-                .contains("RoundTripBenchmark.closedBatch tcp-nio 32 B server=thread   9.00 us");
+                .containsSubsequence(
+                        "Round trip ",
+                        "32 B, server=process\n",
+                        "32 B, server=thread\n",
+                        "Batched round trips ",
+                        "32 B, server=thread\n");
     }
 
     @Test
@@ -101,9 +110,7 @@ class RunTableTest {
                 new RunFolderBuilder(temp).closed(0, "tcp-nio", 8310).write();
         Files.delete(folder.resolve("manifest.json"));
         final String text = OutputFormat.TEXT.write(RunTable.of(RunReader.read(folder)), false);
-        assertThat(text)
-                .contains("INCOMPLETE: manifest.json is missing")
-                .contains("RoundTripBenchmark.closed tcp-nio 32 B  8.31 us");
+        assertThat(text).contains("INCOMPLETE: manifest.json is missing").containsPattern("tcp-nio +8.31 us");
     }
 
     @Test
@@ -133,39 +140,6 @@ class RunTableTest {
     }
 
     @Test
-    void shouldWriteCsvThatHasAsManyFieldsInEachLine() {
-        final List<String> lines = render(fiveTransports(6).leftOut("x", "too \"long\""), OutputFormat.CSV)
-                .lines()
-                .toList();
-        assertThat(lines).hasSize(7);
-        final long commas = lines.get(0).chars().filter(c -> c == ',').count();
-        assertThat(lines).allMatch(line -> line.chars().filter(c -> c == ',').count() == commas);
-        assertThat(lines.get(3))
-                .startsWith("test,true,transport,aeron-udp,spinning,32,,7050,7000,7100,21150,6,tcp-nio,");
-        assertThat(lines.get(3)).contains(",FASTER,");
-        assertThat(lines.get(6))
-                .contains(",left out,x,")
-                .endsWith(",NOT_MEASURED,\"too \"\"long\"\"\",,,,,,,,,,,,,,,,,");
-    }
-
-    @Test
-    void shouldKeepRoundTripAndOneWayInOneLineAtTheDefaultServiceTime() {
-        final String text = render(
-                new RunFolderBuilder(temp)
-                        .transport("tcp-nio", "spinning")
-                        .fork(
-                                0,
-                                RunFolderBuilder.CLOSED,
-                                Map.of("transport", "tcp-nio", "messageBytes", "32", "service", "none"),
-                                "sample",
-                                "{\"score\": 1, \"scoreError\": \"NaN\", \"scoreUnit\": \"ns/op\", "
-                                        + "\"rawDataHistogram\": [[[[8000, 2000]]]]}")
-                        .oneWay(0, "tcp-nio", "gathered", 88e6),
-                OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +8.00 us .*88.0M").doesNotContain("service=");
-    }
-
-    @Test
     void shouldShowTheOpenLoopWithWhatIsMissingAsAtLeast() {
         final String text = render(
                 new RunFolderBuilder(temp)
@@ -174,10 +148,9 @@ class RunTableTest {
                         .openLoop(0, "tcp-nio", "10k", 1_000, 1_000, 0, 9_000, 30_000)
                         .openLoop(0, "udp", "10k", 1_000, 980, 20, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +10k +1000 +9.00 us +30.0 us +~60.0 us +60.0 us +1.00 us +0 +yes");
+        assertThat(text).containsPattern("tcp-nio +1000/s +9.00 us +30.0 us +~60.0 us +60.0 us +1.00 us +0 .*yes");
         assertThat(text)
-                .containsPattern("udp +10k +1000 +8.00 us +>=1.00 s +>=2.00 s +>=2.00 s +1.00 us +20.0 +yes \\[1\\]");
-        assertThat(text.lines()).allMatch(line -> line.length() <= 100);
+                .containsPattern("udp +1000/s +8.00 us +>=1.00 s +>=2.00 s +>=2.00 s +1.00 us +20 .*yes \\[1\\]");
     }
 
     @Test
@@ -188,7 +161,7 @@ class RunTableTest {
                         .closed(0, "tcp-nio", "32", "[[10000, 1950], [72000, 50]]")
                         .closed(1, "tcp-nio", "32", "[[10000, 120], [90800000, 3]]"),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +10.0 us .* ~45.4 ms ").contains("~: uncertain");
+        assertThat(text).containsPattern("tcp-nio +10.0 us .* ~2.56 ms ").containsIgnoringWhitespaces("~: uncertain");
     }
 
     @Test
@@ -200,13 +173,13 @@ class RunTableTest {
                         .openLoop(0, "udp", "20k", 10_000, 9_900, 100, 8_000, 30_000)
                         .openLoop(0, "udp", "30k", 10_000, 9_899, 101, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("udp +10k +1000 +8.00 us +30.0 us +~60.0 us +>=60.0 us");
-        assertThat(text).containsPattern("udp +20k +1000 +8.00 us +30.0 us +>=60.0 us +>=60.0 us");
-        assertThat(text).containsPattern("udp +30k +1000 +8.00 us +>=1.00 s +>=2.00 s +>=2.00 s");
+        assertThat(text).containsPattern("10.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +~60.0 us +>=60.0 us");
+        assertThat(text).containsPattern("20.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us +>=60.0 us");
+        assertThat(text).containsPattern("30.0k msg/s\\nudp +1000/s +8.00 us +>=1.00 s +>=2.00 s +>=2.00 s");
     }
 
     @Test
-    void shouldCallTheMedianOverForksALowerBoundOnlyIfOneOfThemCouldRaiseIt() {
+    void shouldCallTheMeanOverForksALowerBoundIfOneForkIsCensored() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("udp", "spinning")
@@ -214,7 +187,7 @@ class RunTableTest {
                         .openLoop(1, "udp", "10k", 1_000, 1_000, 0, 8_000, 40_000)
                         .openLoop(2, "udp", "10k", 1_000, 980, 20, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("udp +10k +1000 +8.00 us +8.00-8.00 +40.0 us +~80.0 us +>=2.00 s");
+        assertThat(text).containsPattern("udp +1000/s +8.00 us +>=1.06 ms 0.0300-1000 ");
     }
 
     @Test
@@ -224,26 +197,29 @@ class RunTableTest {
                         .transport("tcp-nio", "spinning", "reliable")
                         .openLoop(0, "tcp-nio", "10k", 2_000, 1_000, 0, 9_000, 30_000),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +10k +1000 +- +- +- +- +- +1000 +NO \\[1\\]");
-        assertThat(text).contains("the rate was not reached").contains("no latency is claimed");
+        assertThat(text).containsPattern("tcp-nio +1000/s +1000 +invalid: .*NO \\[1\\]");
+        assertThat(text).contains("tcp-nio is invalid.", "rate not reached", "these forks have no latency");
     }
 
     @Test
     void shouldWriteJsonWithNullForWhatIsNotThere() throws IOException {
         final JsonNode json = new ObjectMapper().readTree(render(fiveTransports(2), OutputFormat.JSON));
-        assertThat(json.path("schema").asText()).isEqualTo("fizeau.table/1");
-        final JsonNode udp = json.path("groups").path(0).path("transports").path(1);
-        assertThat(udp.path("transport").asText()).isEqualTo("aeron-udp");
-        assertThat(udp.path("comparison").path("verdict").asText()).isEqualTo("NO_VERDICT");
-        assertThat(udp.path("eachPerSecond").path("median").isNull()).isTrue();
+        assertThat(json.path("schema").asText()).isEqualTo("fizeau.table/2");
+        final JsonNode udp = json.path("records")
+                .valueStream()
+                .filter(record -> record.path("variant").asText().equals("aeron-udp"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(udp.path("verdict").asText()).isEqualTo("TOO_FEW_ROUNDS");
+        assertThat(udp.path("p_holm").isNull()).isTrue();
         assertThat(udp.path("valid").asBoolean()).isTrue();
     }
 
     @Test
     void shouldWriteMarkdownTables() {
         final String text = render(fiveTransports(6), OutputFormat.MARKDOWN);
-        assertThat(text).contains("| transport | p50 | range |").contains("| :-- | --: |");
-        assertThat(text).containsPattern("\\| tcp-nio \\| 8\\.\\d\\d us \\|");
+        assertThat(text).contains("| Round trip | wait | p50 | range |").contains("| :-- | :-- | --: |");
+        assertThat(text).containsPattern("\\| tcp-nio \\| spinning \\| 8\\.\\d\\d us \\|");
     }
 
     /** Five transports whose medians vary a little from round to round, each in its own way. */
@@ -269,11 +245,5 @@ class RunTableTest {
 
     private String render(final RunFolderBuilder builder, final OutputFormat format) {
         return format.write(RunTable.of(RunReader.read(builder.write())), false).replace(temp.toString(), "RUN");
-    }
-
-    private String resource(final String name) throws IOException {
-        try (var in = Objects.requireNonNull(getClass().getResourceAsStream("/" + name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -9,11 +9,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SweepTableTest {
     @TempDir
@@ -51,8 +56,8 @@ class SweepTableTest {
                                 .doesNotContain("900 us"));
         assertThat(text.replaceAll("\\s+", " "))
                 .contains(
-                        "highest 8000/s: 8000/s held in all its forks, 16k/s failed in all, where p99 400.0 us, limit p99=100us")
-                .contains("cannot be told closer than 100 %");
+                        "highest 8000/s: 8000/s held in all its forks, 16k/s failed in all (last fork: p99 400.0 us, limit p99=100us)")
+                .contains("the uncertainty is 100 %");
     }
 
     @Test
@@ -61,7 +66,7 @@ class SweepTableTest {
         sweep("FOUND", 8_000, 8_400.0, "the generator was late: p99 20.0 us");
 
         assertThat(table().isValid()).isTrue();
-        assertThat(OutputFormat.TEXT.write(table(), true)).contains("limit of the generator");
+        assertThat(OutputFormat.TEXT.write(table(), true)).contains("load generator is the");
     }
 
     @Test
@@ -70,7 +75,7 @@ class SweepTableTest {
         sweep("NONE_HELD", 0, 1_000.0, "p99 60.0 us, limit p99=10us");
         assertThat(OutputFormat.TEXT.write(table(), true).replaceAll("\\s+", " "))
                 .contains(
-                        "highest none: no rate held in all its forks, and from 1000/s on all failed, where p99 60.0 us");
+                        "highest none: no rate held in all its forks, and from 1000/s on all failed (last fork: p99 60.0 us");
 
         builder.incomplete("interrupted after 1 forks");
         sweep("UNFINISHED", 0, null, "");
@@ -95,18 +100,16 @@ class SweepTableTest {
                         line -> assertThat(line).endsWith(" 1  INVALID, holds"),
                         line -> assertThat(line).contains(" 1  fails: sent 61.0 %"));
         assertThat(text.replaceAll("\\s+", " "))
-                .contains(
-                        "highest 8000/s held in all its forks and may be believed; 16k/s held in all its forks, and is"
-                                + " INVALID; 32k/s failed in all")
-                .contains(
-                        "tcp-nio, 32 B, at 16k/s: INVALID: 2 threads spin (the measuring one, the serving one) and only 1 processor is allowed");
+                .contains("highest 8000/s is the highest valid rate; 16k/s held in all its forks, but is"
+                        + " INVALID; 32k/s failed in all")
+                .contains("tcp-nio, 32 B, at 16k/s: INVALID: 2 spinning threads (1 client, 1 server) on 1 CPU");
         assertThat(OutputFormat.CSV
                         .write(table(), true)
                         .lines()
                         .skip(2)
                         .findFirst()
                         .orElseThrow())
-                .contains(",holds,,8000,32000,FOUND,,false,\"2 threads spin");
+                .contains(",holds,,8000,32000,FOUND,1,false,false,CPUS_OVERSUBSCRIBED,");
         final JsonNode curve = new ObjectMapper()
                 .readTree(OutputFormat.JSON.write(table(), true))
                 .path("curves")
@@ -126,8 +129,8 @@ class SweepTableTest {
 
         assertThat(table().isValid()).isFalse();
         assertThat(OutputFormat.TEXT.write(table(), true).replaceAll("\\s+", " "))
-                .contains("highest none that may be believed: 8000/s held in all its forks, and is INVALID")
-                .contains("2 threads spin (the measuring one, the serving one) and only 1 processor is allowed");
+                .contains("highest no valid rate: 8000/s held in all its forks, but is INVALID")
+                .contains("2 spinning threads (1 client, 1 server) on 1 CPU");
     }
 
     @Test
@@ -152,7 +155,7 @@ class SweepTableTest {
 
         assertThat(table().isValid()).isFalse();
         assertThat(OutputFormat.TEXT.write(table(), true))
-                .contains("tcp-nio: INVALID: conformance kit FAILED: loses messages");
+                .contains("tcp-nio, 32 B: INVALID: conformance tests failed: loses messages");
         assertThat(OutputFormat.MARKDOWN.write(table(), true)).contains("| offered/s |", "- highest: over 1000/s");
     }
 
@@ -164,9 +167,9 @@ class SweepTableTest {
 
         assertThat(OutputFormat.CSV.write(table(), true).lines())
                 .satisfiesExactly(
-                        header -> assertThat(header).startsWith("label,complete,transport,regime"),
+                        header -> assertThat(header).startsWith("label,complete,variant,transport"),
                         line -> assertThat(line)
-                                .startsWith("test,true,tcp-nio,spinning,32,,8000,")
+                                .startsWith("test,true,,tcp-nio,spinning,32,,")
                                 .contains(",20000,60000,", ",1,0,0,holds,,8000,8300,FOUND"),
                         line -> assertThat(line)
                                 .contains(",16000,", ",0,1,0,fails,sent 61.0 % of the rate,8000,8300,FOUND"));
@@ -180,6 +183,57 @@ class SweepTableTest {
                 .isEqualTo(60_000);
         assertThat(curve.path("points").path(1).path("p99Ns").path("median").isNull())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"800, 830, DISAGREE", "7900, 8200, agree"})
+    void shouldUseAllPartsAndReportWhetherTheyAgree(final double held, final double failed, final String word)
+            throws IOException {
+        Files.writeString(folder.resolve("job.json"), "{\"parts\": 2}");
+        writePart(0, 8_000, 8_300);
+        writePart(1, held, failed);
+
+        final SweepTable table = SweepTable.of(RunReader.read(folder));
+
+        assertThat(table.curves()).singleElement().satisfies(curve -> {
+            assertThat(curve.highestPerSecond()).isEqualTo(held);
+            assertThat(curve.points()).hasSize(2);
+        });
+        assertThat(OutputFormat.TEXT.write(table, true))
+                .containsIgnoringWhitespaces("The 2 parts " + word, "part 0 held 8000/s and failed at 8300/s");
+    }
+
+    private void writePart(final int part, final double held, final double failed) {
+        builder = new RunFolderBuilder(folder.resolve("parts/" + part + "/run")).transport("tcp-nio", "spinning");
+        fork(0, Long.toString((long) held), 20_000, 60_000, "holds", "", true);
+        sweep("FOUND", held, failed, "");
+        builder.write();
+    }
+
+    @Test
+    void shouldSeparateAndNameVariantsAndImpairments() {
+        final ArrayNode edges = builder.manifest().putObject("sweep").putArray("edges");
+        for (final String variant : List.of("g1", "zgc")) {
+            for (final String impair : List.of("delay=1ms", "delay=9ms")) {
+                builder.useVariant(variant);
+                fork(0, "1000", 20_000, 60_000, "holds", "", true);
+                final ObjectNode params = ((ObjectNode) builder.manifest().at("/forks/" + edges.size() + "/params"))
+                        .put("impair", impair);
+                edges.addObject()
+                        .put("heldPerSecond", 1_000)
+                        .set("params", params.deepCopy().without("rate"));
+            }
+        }
+
+        assertThat(table().curves())
+                .allMatch(curve ->
+                        curve.points().size() == 1 && curve.points().get(0).forks() == 1)
+                .extracting(curve -> curve.name() + ", " + curve.scenario())
+                .containsExactly(
+                        "g1: tcp-nio, 32 B, delay=1ms",
+                        "g1: tcp-nio, 32 B, delay=9ms",
+                        "zgc: tcp-nio, 32 B, delay=1ms",
+                        "zgc: tcp-nio, 32 B, delay=9ms");
     }
 
     private SweepTable table() {

@@ -31,13 +31,13 @@ class LinkRulesTest {
     void shouldNotBelieveARowIfPacketsVanishedInASingleFork() {
         builder.closed(0, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "3 packets vanished");
         builder.closed(1, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "ok");
-        assertThat(validity().reasons()).containsExactly("the link: 3 packets vanished");
+        assertThat(validity().reasons()).containsExactly("emulated link: 3 packets vanished");
     }
 
     @Test
     void shouldNotBelieveALinkWithoutAVerdict() {
         builder.closed(0, "tcp-nio", 8000).note("link", "tun");
-        assertThat(validity().reasons()).containsExactly("the link: it left no verdict");
+        assertThat(validity().reasons()).containsExactly("emulated link: no report");
     }
 
     @Test
@@ -48,7 +48,7 @@ class LinkRulesTest {
                 .note("link.verdict", "ok")
                 .note("impairment", "loss=20%:seed=42");
         assertThat(validity().reasons()).isEmpty();
-        assertThat(validity().remarks()).containsExactly("1 message not back within the deadline");
+        assertThat(validity().warnings()).containsExactly("1 message without a response before the deadline");
     }
 
     @Test
@@ -58,21 +58,28 @@ class LinkRulesTest {
                 .note("link.verdict", "ok")
                 .note("link.receiverOverruns", "7");
         assertThat(validity().reasons()).isEmpty();
-        assertThat(validity().remarks()).hasSize(1).first().asString().contains("socket buffer");
+        assertThat(validity().warnings()).hasSize(1).first().asString().contains("receive buffer");
     }
 
     @Test
-    void shouldRemarkALinkThatDoesNotMeasureItsDelay() {
+    void shouldDecideByTheStatusOfTheLinkAndNotByItsMessage() {
         builder.closed(0, "tcp-nio", 8000)
-                .note("link", "nft")
-                .note("link.verdict", "ok")
-                .note("link.receiverOverruns", "0")
-                .note("link.realisedDelay", "not measured: the kernel does not tell");
-        assertThat(validity().remarks()).hasSize(1).first().asString().contains("does not measure");
+                .note("link", "tun")
+                .note("link.status", "DELAY_INACCURATE")
+                .note("link.verdict", "any wording");
+        assertThat(validity().kinds()).containsExactly(FindingKind.LINK_DELAY_INACCURATE);
+    }
+
+    @Test
+    void shouldRecogniseAnInaccurateDelayInARunWithoutStatus() {
+        builder.closed(0, "tcp-nio", 8000)
+                .note("link", "tun")
+                .note("link.verdict", "the delay to the server is off by 11 %");
+        assertThat(validity().kinds()).containsExactly(FindingKind.LINK_DELAY_INACCURATE);
     }
 
     private Validity validity() {
         final Run run = RunReader.read(builder.write());
-        return Validity.of(run, run.rows().get(0), ValidityRules.standard());
+        return Validity.of(run, run.rows().get(0));
     }
 }

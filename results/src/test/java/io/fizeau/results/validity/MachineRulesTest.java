@@ -30,22 +30,22 @@ class MachineRulesTest {
     @Test
     void shouldFindNothingWrongWithAQuietRow() {
         builder.closed(0, "tcp-nio", 8000).noise(QUIET, QUIET, STILL);
-        assertThat(first()).isEqualTo(new Validity(List.of(), List.of()));
+        assertThat(first()).isEqualTo(new Validity(List.of()));
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"hiccup.max\": 24.2} | {} | {} | a hiccup of up to 24 ms in the client",
-                "{} | {\"hiccup.max\": 11} | {} | a hiccup of up to 11 ms in the server",
-                "{} | {} | {\"steal\": 30} | steal up to 3.0 % of a processor's time",
-                "{\"gc\": 5, \"safepoint\": 12} | {} | {} | up to 1.2 % of the time in pauses of the client's JVM",
-                "{} | {\"gc\": 50} | {} | up to 5.0 % of the time in pauses of the server's JVM"
+                "{\"hiccup.max\": 24.2} | {} | {} | a hiccup of up to 24.2 ms in the client",
+                "{} | {\"hiccup.max\": 11} | {} | a hiccup of up to 11.0 ms in the server",
+                "{} | {} | {\"steal\": 30} | CPU steal of up to 3.0 %",
+                "{\"gc\": 5, \"safepoint\": 12} | {} | {} | JVM pauses of up to 1.2 % of the time in the client",
+                "{} | {\"gc\": 50} | {} | JVM pauses of up to 5.0 % of the time in the server"
             })
     void shouldWarnOfNoiseBeyondALimit(final String fork, final String server, final String host, final String text) {
         builder.closed(0, "tcp-nio", 8000).noise(fork, server, host);
-        assertThat(first().remarks()).containsExactly("noise: " + text + " in 1 of 1 fork");
+        assertThat(first().warnings()).containsExactly("noise: " + text + " in 1 of 1 fork");
     }
 
     @Test
@@ -54,9 +54,10 @@ class MachineRulesTest {
             builder.closed(round, "tcp-nio", 8000)
                     .noise(round == 0 ? "{\"hiccup.max\": 24}" : QUIET, QUIET, round == 1 ? "{\"steal\": 500}" : STILL);
         }
-        assertThat(first().remarks())
-                .containsExactly("noise: a hiccup of up to 24 ms in the client in 1 of 7 forks; "
-                        + "steal up to 50.0 % of a processor's time in 1 of 7 forks");
+        assertThat(first().warnings())
+                .containsExactly(
+                        "noise: a hiccup of up to 24.0 ms in the client in 1 of 7 forks",
+                        "noise: CPU steal of up to 50 % in 1 of 7 forks");
         assertThat(first().isValid()).isTrue();
     }
 
@@ -71,8 +72,8 @@ class MachineRulesTest {
         said.closed(0, "arq-selective", 8000).noise(QUIET, QUIET, drops);
         said.closed(0, "not-udp", "32", "[[7000, 2000]]").noise(QUIET, QUIET, drops);
         final Run run = RunReader.read(said.write());
-        assertThat(validity(run, 0).remarks()).hasSize(1);
-        assertThat(validity(run, 1).remarks()).isEmpty();
+        assertThat(validity(run, 0).warnings()).hasSize(1);
+        assertThat(validity(run, 1).warnings()).isEmpty();
     }
 
     @Test
@@ -81,8 +82,8 @@ class MachineRulesTest {
         builder.closed(0, "tcp-nio", 8000).noise(QUIET, QUIET, drops);
         builder.closed(0, "aeron-udp", "32", "[[7000, 2000]]").noise(QUIET, QUIET, drops);
         final Run run = RunReader.read(builder.write());
-        assertThat(validity(run, 0).remarks()).isEmpty();
-        assertThat(validity(run, 1).remarks())
+        assertThat(validity(run, 0).warnings()).isEmpty();
+        assertThat(validity(run, 1).warnings())
                 .containsExactly("noise: the host dropped up to 3 datagrams in 1 of 1 fork");
     }
 
@@ -90,7 +91,7 @@ class MachineRulesTest {
     void shouldTakeWhatIsUnavailableForNoNoise() {
         final String none = "\"unavailable: the server shares the fork's process\"";
         builder.closed(0, "tcp-nio", 8000).noise("{\"hiccup.max\": \"unavailable: why\"}", none, "{}");
-        assertThat(first()).isEqualTo(new Validity(List.of(), List.of()));
+        assertThat(first()).isEqualTo(new Validity(List.of()));
     }
 
     @Test
@@ -105,24 +106,20 @@ class MachineRulesTest {
     @Test
     void shouldNameTheThreadsThatSpinWhereProcessorsAreTooFew() {
         spinning("0").note("clientCpu", "none").note("serverCpu", "none");
-        assertThat(first().reasons())
-                .containsExactly("2 threads spin (the measuring one, the serving one) and only 1 processor is allowed");
+        assertThat(first().reasons()).containsExactly("2 spinning threads (1 client, 1 server) on 1 CPU");
     }
 
     @Test
     void shouldCountTheSpinningThreadsOfTransports() {
         spinning("0,2").note("clientTransportWaits", "spin").note("serverDriving", "own");
         assertThat(first().reasons())
-                .containsExactly("3 threads spin (the measuring one, the client transport's own, the server transport's"
-                        + " own) and only 2 processors are allowed");
+                .containsExactly("3 spinning threads (1 client, 1 client transport, 1 server transport) on 2 CPUs");
     }
 
     @Test
     void shouldCountTheSpinningThreadsThatReceive() {
         spinning("0-1").note("clientReceivers", "1").note("clientReceiversWait", "spin");
-        assertThat(first().reasons())
-                .containsExactly("3 threads spin (the measuring one, the receiving one, the serving one) and only 2"
-                        + " processors are allowed");
+        assertThat(first().reasons()).containsExactly("3 spinning threads (1 client, 1 receiver, 1 server) on 2 CPUs");
     }
 
     @Test
@@ -130,9 +127,7 @@ class MachineRulesTest {
         spinning("0-4").note("clientReceivers", "4").note("clientReceiversWait", "spin");
         spinning("0-5").note("clientReceivers", "4").note("clientReceiversWait", "spin");
         spinning("0-1").note("clientReceivers", "4").note("clientReceiversWait", "blocks");
-        assertThat(first().reasons())
-                .containsExactly("6 threads spin (the measuring one, 4 receiving ones, the serving one) and only 5"
-                        + " processors are allowed");
+        assertThat(first().reasons()).containsExactly("6 spinning threads (1 client, 4 receiver, 1 server) on 5 CPUs");
     }
 
     @Test
@@ -140,8 +135,7 @@ class MachineRulesTest {
         spinning("0-4").note("clientDriverSpins", "2").note("serverDriverSpins", "2");
         assertThat(first().reasons())
                 .containsExactly(
-                        "6 threads spin (the measuring one, the serving one, 2 of the client's media driver, 2 of"
-                                + " the server's media driver) and only 5 processors are allowed");
+                        "6 spinning threads (1 client, 1 server, 2 client media driver, 2 server media driver) on 5 CPUs");
         spinning("0-1").note("clientDriverSpins", "0").note("serverDriverSpins", "0");
         assertThat(first().reasons()).hasSize(1);
     }
@@ -149,17 +143,13 @@ class MachineRulesTest {
     @Test
     void shouldRemarkThatADriverElsewhereIsNotCounted() {
         spinning("0-1").note("clientDriver", "external").note("serverDriver", "external");
-        assertThat(first())
-                .isEqualTo(new Validity(
-                        List.of(),
-                        List.of("the media driver is a process of its own: its threads are not counted among those that"
-                                + " spin")));
+        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.EXTERNAL_DRIVER));
     }
 
     @Test
     void shouldNotBelieveTwoSpinningThreadsOnOneProcessor() {
         spinning("0-3").note("clientCpu", "2").note("serverCpu", "2");
-        assertThat(first().reasons()).containsExactly("the measuring and the serving thread both spin on processor 2");
+        assertThat(first().reasons()).containsExactly("the client and the server thread both spin on CPU 2");
     }
 
     @Test
@@ -182,6 +172,6 @@ class MachineRulesTest {
     }
 
     private static Validity validity(final Run run, final int row) {
-        return Validity.of(run, run.rows().get(row), ValidityRules.standard());
+        return Validity.of(run, run.rows().get(row));
     }
 }

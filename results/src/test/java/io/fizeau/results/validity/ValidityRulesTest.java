@@ -28,7 +28,7 @@ class ValidityRulesTest {
     @Test
     void shouldFindNothingWrongWithAWholeRow() {
         builder.closed(0, "tcp-nio", 8000).closed(1, "tcp-nio", 8000);
-        assertThat(first()).isEqualTo(new Validity(List.of(), List.of()));
+        assertThat(first()).isEqualTo(new Validity(List.of()));
     }
 
     @Test
@@ -46,7 +46,7 @@ class ValidityRulesTest {
         addWarmUp(2, "warmup:timedOut", 0);
         addWarmUp(3, "warmup:timedOut", 1);
 
-        assertThat(first()).isEqualTo(new Validity(List.of(), List.of("warm-up had not settled in 2 of 4 forks")));
+        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.WARM_UP_UNSETTLED, 2L, 4));
     }
 
     private void addWarmUp(final int round, final String label, final double value) {
@@ -64,7 +64,7 @@ class ValidityRulesTest {
     void shouldRemarkIterationsThatDoNotCount() {
         builder.closed(0, "tcp-nio", "32", "[[8000, 2000]]", "[]", "[[8000, 2000]]");
         assertThat(first().reasons()).isEmpty();
-        assertThat(first().remarks()).containsExactly("1 of 3 iterations have no number and do not count");
+        assertThat(first().warnings()).containsExactly("1 of 3 iterations have no score and are excluded");
     }
 
     @Test
@@ -80,8 +80,7 @@ class ValidityRulesTest {
     void shouldNotMissForksOfASuiteThatTakesPartInFewerRounds() {
         builder.closed(0, "tcp-nio", 8000).closed(1, "tcp-nio", 8000).oneWay(0, "tcp-nio", "gathered", 1e6);
         final Run run = read();
-        assertThat(run.rows())
-                .allMatch(row -> Validity.of(run, row, ValidityRules.standard()).isValid());
+        assertThat(run.rows()).allMatch(row -> Validity.of(run, row).isValid());
     }
 
     @Test
@@ -96,30 +95,27 @@ class ValidityRulesTest {
     @Test
     void shouldCallARateThatWasNotReachedInvalid() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 9_940, 0, 9_000, 30_000);
-        assertThat(first().reasons()).singleElement().asString().contains("the rate was not reached", "99.4 %");
+        assertThat(first().reasons()).singleElement().asString().contains("rate not reached", "99.4 %");
     }
 
     @Test
     void shouldNotTakeABacklogWorkedOffAfterwardsForARateThatWasReached() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000, 1_000, 400);
-        assertThat(first().reasons()).singleElement().asString().contains("the rate was not reached", "96.0 %");
+        assertThat(first().reasons()).singleElement().asString().contains("rate not reached", "96.0 %");
     }
 
     @Test
     void shouldBlameALateGeneratorAndNotTheTransport() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000, 11_000);
-        assertThat(first().remarks()).singleElement().asString().contains("generator late", "at p99 (and", "11 us");
+        assertThat(first().warnings()).singleElement().asString().contains("schedule lag", "11.0 us at p99");
     }
 
     @Test
     void shouldSayThatTheLatestMessageStandsForAP99OfTooFew() {
         builder.openLoop(0, "tcp-nio", "10k", 500, 500, 0, 9_000, 100_000, -12_000);
-        assertThat(first().remarks())
-                .singleElement()
-                .asString()
-                .contains("at max, there being too few messages to tell p99 (and", "12 us");
+        assertThat(first().warnings()).singleElement().asString().contains("12.0 us at max");
         builder.openLoop(1, "tcp-nio", "10k", 500, 500, 0, 9_000, 100_000, 11_000);
-        assertThat(first().remarks()).singleElement().asString().contains("in 2 of 2", "at p99 or at max, there");
+        assertThat(first().warnings()).singleElement().asString().contains("12.0 us at max in 2 of 2");
     }
 
     @Test
@@ -135,36 +131,35 @@ class ValidityRulesTest {
                 .openLoop(2, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000)
                 .openLoop(3, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000);
         assertThat(first().reasons()).isEmpty();
-        assertThat(first().remarks()).singleElement().asString().contains("in 1 of 4 forks");
+        assertThat(first().warnings()).singleElement().asString().contains("1 of 4 forks");
     }
 
     @Test
     void shouldHoldAReliableTransportToItsWordInTheLedger() {
         builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning", "reliable");
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 9_999, 1, 9_000, 30_000);
-        assertThat(first().reasons()).containsExactly("1 message not back within the deadline, promised reliable");
+        assertThat(first().reasons()).containsExactly("1 message without a response before the deadline");
     }
 
     @Test
     void shouldBelieveOnlyATransportThatPassedTheKit() {
         builder.kit(0, "FAILED", "shouldKeepOrder").closed(0, "tcp-nio", 8000);
-        assertThat(first().reasons()).containsExactly("conformance kit FAILED: shouldKeepOrder");
+        assertThat(first().reasons()).containsExactly("conformance tests failed: shouldKeepOrder");
         builder.kit(0, "NOT_RUN", "--no-check");
-        assertThat(first().reasons()).containsExactly("conformance kit not run: --no-check");
+        assertThat(first().reasons()).containsExactly("conformance tests not run: --no-check");
     }
 
     @Test
     void shouldNotBelieveATransportThatTheManifestDoesNotKnow() {
         builder.closed(0, "other", 8000);
-        assertThat(first().reasons()).containsExactly("the manifest does not name this transport");
+        assertThat(first().reasons()).containsExactly("the manifest does not list this transport");
     }
 
     @Test
     void shouldSayWhyATransportCannotRun() {
         builder.unavailable(0, "no room in /dev/shm").failed(0, RunFolderBuilder.CLOSED, "tcp-nio", "");
         assertThat(first().reasons())
-                .containsExactly(
-                        "the transport cannot run here: no room in /dev/shm", "1 of 1 fork failed: no reason given");
+                .containsExactly("transport unavailable: no room in /dev/shm", "1 of 1 fork failed: no reason given");
     }
 
     @Test
@@ -173,7 +168,7 @@ class ValidityRulesTest {
         assertThat(first().reasons()).containsExactly("nothing was measured in 1 of 1 fork");
         builder.oneWay(0, "tcp-nio", "each", 0, 0).oneWay(1, "tcp-nio", "each", 1, 2);
         final Run run = read();
-        assertThat(Validity.of(run, run.rows().get(1), ValidityRules.standard()).reasons())
+        assertThat(Validity.of(run, run.rows().get(1)).reasons())
                 .containsExactly("nothing was measured in 1 of 2 forks");
     }
 
@@ -184,16 +179,15 @@ class ValidityRulesTest {
         builder.transport("tcp-lossless", "spinning", "reliable")
                 .fork(0, RunFolderBuilder.ONE_WAY, Map.of("transport", "tcp-nio"), "thrpt", primary, lost)
                 .fork(0, RunFolderBuilder.ONE_WAY, Map.of("transport", "tcp-lossless"), "thrpt", primary, lost);
-        assertThat(first()).isEqualTo(new Validity(List.of(), List.of("3 messages lost")));
+        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.MESSAGES_LOST, 3L));
         final Run run = read();
-        assertThat(Validity.of(run, run.rows().get(1), ValidityRules.standard()).reasons())
-                .containsExactly("3 messages lost, promised reliable");
+        assertThat(Validity.of(run, run.rows().get(1)).reasons()).containsExactly("3 messages lost");
     }
 
     @Test
     void shouldWarnOfForksThatDrift() {
         builder.oneWay(0, "tcp-nio", "each", 100, 100, 100, 130, 130, 130);
-        assertThat(first().remarks())
+        assertThat(first().warnings())
                 .containsExactly("not steady: in 1 of 1 fork the second half differs from the first by more than 20 %");
     }
 
@@ -203,7 +197,7 @@ class ValidityRulesTest {
             builder.closed(round, "tcp-nio", 8000);
         }
         builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "peer closed");
-        assertThat(first()).isEqualTo(new Validity(List.of(), List.of("1 of 5 forks failed: peer closed")));
+        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.FORKS_FAILED, 1, 5, "peer closed"));
     }
 
     @Test
@@ -218,8 +212,27 @@ class ValidityRulesTest {
                 [{"benchmark": "a.B.c", "mode": "avgt", "params": {"transport": "x"},
                   "primaryMetric": {"score": 2.0, "scoreUnit": "us/op", "rawData": [[1.0]]}}]""");
         final Run run = RunReader.read(file);
-        assertThat(Validity.of(run, run.rows().get(0), ValidityRules.standard()).isValid())
-                .isTrue();
+        assertThat(Validity.of(run, run.rows().get(0)).isValid()).isTrue();
+    }
+
+    @Test
+    void shouldInvalidateARowWhoseClientAndServerRanOnDifferentJvms() {
+        builder.closed(0, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1").note("serverJvm", "17.0.15 G1");
+        builder.closed(1, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1");
+        assertThat(first().findings()).isEmpty();
+
+        builder.closed(2, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1").note("serverJvm", "17.0.15 Serial");
+        assertThat(first().findings())
+                .containsExactly(Finding.invalid(FindingKind.JVM_MISMATCH, "17.0.15 G1", "17.0.15 Serial"));
+    }
+
+    @Test
+    void shouldExposeKindSeverityAndValuesAsJson() {
+        builder.failed(0, RunFolderBuilder.CLOSED, "tcp-nio", "$1 {forks}");
+        assertThat(first().fields())
+                .hasToString("{\"valid\":false,\"findings\":[{\"kind\":\"FORKS_FAILED\",\"severity\":\"INVALID\","
+                        + "\"values\":{\"failed\":1,\"forks\":1,\"reason\":\"$1 {forks}\"},"
+                        + "\"text\":\"1 of 1 fork failed: $1 {forks}\"}]}");
     }
 
     private Run read() {
@@ -228,6 +241,6 @@ class ValidityRulesTest {
 
     private Validity first() {
         final Run run = read();
-        return Validity.of(run, run.rows().get(0), ValidityRules.standard());
+        return Validity.of(run, run.rows().get(0));
     }
 }

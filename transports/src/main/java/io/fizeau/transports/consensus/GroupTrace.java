@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What happens to the messages of a group's first clients, as traces for {@code fizeau explain}. A message has one piece for each member: its
+ * What happens to the messages of a group's first clients, as traces for {@code fizeau show --trace}. A message has one piece for each member: its
  * copy. The sending end of the trace is the leader, the receiving one the other members. Used under the lock of the members.
  */
 final class GroupTrace implements AutoCloseable {

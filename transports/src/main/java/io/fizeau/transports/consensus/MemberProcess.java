@@ -2,12 +2,12 @@ package io.fizeau.transports.consensus;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.Lifeline;
 import io.fizeau.transports.link.LinkClient;
@@ -17,7 +17,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,20 +80,8 @@ public final class MemberProcess implements AutoCloseable {
             final int host,
             final Address address,
             final List<Address> before) {
-        final List<String> arguments = new ArrayList<>();
-        // Not the memory of a server, nor what a debugger wants.
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> flag.startsWith("--") || flag.startsWith("-Dfizeau."))
-                .filter(flag -> !flag.contains(Lifeline.PROPERTY)) // this process says nothing
-                .forEach(arguments::add);
-        arguments.addAll(PluginLoader.jvmArguments());
-        arguments.addAll(List.of(
-                "-XX:+UseSerialGC",
-                MemberProcess.class.getName(),
-                spec,
-                Integer.toString(self),
-                log.toString().isEmpty() ? IN_MEMORY : log.toString(),
-                address.text()));
+        final List<String> arguments = new ArrayList<>(List.of(
+                spec, Integer.toString(self), log.toString().isEmpty() ? IN_MEMORY : log.toString(), address.text()));
         final int own = arguments.size() - 1;
         arguments.addAll(List.of(FIRST_START, Long.toString(clusterId)));
         before.forEach(other -> arguments.add(other.text()));
@@ -104,13 +92,8 @@ public final class MemberProcess implements AutoCloseable {
         if (host != HERE) {
             return LinkClient.ofThisProcess().orElseThrow().start(launchRequest());
         }
-        final List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-cp",
-                ManagementFactory.getRuntimeMXBean().getClassPath()));
-        command.addAll(arguments);
         try {
-            return new ProcessBuilder(command)
+            return new ProcessBuilder(JvmCommand.current().commandLine(MemberProcess.class, arguments))
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
         } catch (final IOException e) {
@@ -121,15 +104,14 @@ public final class MemberProcess implements AutoCloseable {
 
     /** Replaces the log's path, which exists on this host only, with an ID. The coordinator chooses the remote path. */
     private LaunchRequest launchRequest() {
-        final int spec = arguments.indexOf(MemberProcess.class.getName()) + 1;
-        final List<String> parameters = new ArrayList<>(arguments.subList(spec + 1, arguments.size()));
+        final List<String> parameters = new ArrayList<>(arguments.subList(1, arguments.size()));
         final String log = parameters.get(1);
         if (!log.equals(IN_MEMORY)) {
             parameters.set(
                     1,
                     UUID.nameUUIDFromBytes(log.getBytes(StandardCharsets.UTF_8)).toString());
         }
-        return new LaunchRequest(LaunchRequest.Role.CLUSTER_NODE, host, arguments.get(spec), parameters);
+        return new LaunchRequest(LaunchRequest.Role.CLUSTER_NODE, host, arguments.get(0), parameters);
     }
 
     private Address awaitAddress() {
@@ -138,6 +120,7 @@ public final class MemberProcess implements AutoCloseable {
             final BufferedReader said = process.inputReader(StandardCharsets.UTF_8);
             for (String line = said.readLine(); line != null; line = said.readLine()) {
                 if (line.startsWith(LISTENING)) {
+                    discard(said);
                     return Address.parse(line.substring(LISTENING.length()));
                 }
                 last = ": " + line; // from another host, its errors come this way
@@ -148,6 +131,21 @@ public final class MemberProcess implements AutoCloseable {
         }
         throw new TransportException(
                 TransportException.NextStep.FAIL_RUN, "a member of the group did not start" + last);
+    }
+
+    /** JVM options such as {@code -Xlog:gc} write to standard output, and a full pipe would block the node. */
+    private static void discard(final BufferedReader output) {
+        final Thread reader = new Thread(
+                () -> {
+                    try {
+                        output.transferTo(Writer.nullWriter());
+                    } catch (final IOException e) {
+                        // The process has exited.
+                    }
+                },
+                "fizeau-node-output");
+        reader.setDaemon(true);
+        reader.start();
     }
 
     /** {@return where the others find it} */

@@ -42,8 +42,7 @@ abstract class HttpTransport extends BaseTransport {
     static final DrivingSupport PLAIN_DRIVING = new DrivingSupport(Set.of(Driving.OWN), EnumSet.allOf(Driving.class));
 
     /** Whether all of it goes over TLS. */
-    private static final Option<Boolean> TLS =
-            Option.flag("tls", false, "everything over TLS 1.3, with the keys of 'fizeau keys'");
+    private static final Option<Boolean> TLS = Option.flag("tls", false, "everything over TLS 1.3");
 
     HttpTransport(final String name, final String description, final Option<?>... first) {
         super(name, description, joined(List.of(first), List.of(TLS), TlsContexts.options(), HttpOptions.all()));

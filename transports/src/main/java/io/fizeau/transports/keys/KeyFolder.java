@@ -17,6 +17,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -27,8 +31,8 @@ import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder of keys as {@code fizeau keys} makes it. Whoever has the folder is one of us: both ends of a connection are given the
- * same one, or each has its own and finds the other's certificate in {@value #PEERS}.
+ * A directory of keys, created on first use. Both ends of a connection have a copy of it, or each has its own and finds
+ * the other's certificate in {@value #PEERS}.
  *
  * <p>The folder and the files in it must be closed to everybody but their owner, as ssh asks of its keys; else nothing is read. No
  * secret is in a message, in {@link #toString()} or in the name of anything.
@@ -38,7 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class KeyFolder {
     /** Which folder. */
     public static final Option<String> KEYS = Option.text(
-            "keys", "", "the folder of keys that 'fizeau keys' made, the same at both ends; ~/.fizeau/keys if not set");
+            "keys", "", "the key directory, created on first use; default: $FIZEAU_KEYS, else ~/.fizeau/keys");
+
+    /** The environment variable that overrides the default directory. Forks and servers inherit it. */
+    public static final String VARIABLE = "FIZEAU_KEYS";
 
     /** How long a pre-shared key is. */
     public static final int PRE_SHARED_BYTES = 32;
@@ -50,6 +57,9 @@ public final class KeyFolder {
     static final String CERTIFICATE = "certificate.pem";
     static final String PEERS = "peers.pem";
     static final String PRE_SHARED = "pre-shared.key";
+
+    private static final String OWN = "own";
+    private static final String RECREATE = "delete the directory, and the next use creates new keys";
 
     private final Path path;
 
@@ -72,29 +82,79 @@ public final class KeyFolder {
     /**
      * The user's own folder, which may not be there yet.
      *
-     * @return {@code .fizeau/keys} below HOME.
+     * @return the value of {@value #VARIABLE}, else {@code .fizeau/keys} below HOME.
      * @throws TransportException if the environment has no HOME.
      */
     public static Path defaultPlace() {
+        final String override = System.getenv(VARIABLE);
+        if (override != null && !override.isEmpty()) {
+            return Path.of(override).toAbsolutePath();
+        }
         final String home = System.getenv("HOME");
         if (home == null || home.isEmpty()) {
-            throw TransportException.badRequest("HOME is not set, so there is no folder of keys: say keys=DIR");
+            throw TransportException.badRequest("HOME is not set: set " + VARIABLE + " to a directory for keys");
         }
         return Path.of(home, ".fizeau", "keys").toAbsolutePath();
     }
 
     /**
-     * Whether the folder that a spec string means can be used.
+     * Checks that the keys of a spec are usable, or can be created. Creates nothing.
      *
      * @param settings values for {@link #KEYS}.
      * @return that it can, or why not and what to do.
      */
     public static Availability availability(final Settings settings) {
         try {
-            open(place(settings));
+            final Path folder = place(settings);
+            if (KeyMaker.isAbsent(folder)) {
+                requireCreatable(folder);
+            } else {
+                open(folder);
+            }
             return Availability.yes();
         } catch (final TransportException e) {
             return Availability.no(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void requireCreatable(final Path folder) {
+        Path parent = folder.getParent();
+        while (parent != null && !Files.exists(parent)) {
+            parent = parent.getParent();
+        }
+        if (parent == null || !Files.isDirectory(parent) || !Files.isWritable(parent)) {
+            throw TransportException.badRequest("cannot create keys in " + folder + ": " + parent
+                    + " is not a writable directory; select another with keys=DIR or " + VARIABLE);
+        }
+    }
+
+    /**
+     * Opens the directory of a spec, and creates the keys if they do not exist.
+     *
+     * @param settings values for {@link #KEYS}.
+     * @throws TransportException if the keys cannot be created, are incomplete, or are accessible to other users.
+     */
+    public static KeyFolder openOrCreate(final Settings settings) {
+        final Path folder = place(settings);
+        KeyMaker.makeIfAbsent(folder);
+        return open(folder);
+    }
+
+    /**
+     * Checks the certificate's expiry date. Keys are never renewed automatically, because other hosts can have copies.
+     *
+     * @throws TransportException if the certificate has expired or cannot be read.
+     */
+    public void requireNotExpired() {
+        try {
+            final Instant end = ((X509Certificate) trusted().getCertificate(OWN))
+                    .getNotAfter()
+                    .toInstant();
+            if (end.isBefore(Instant.now())) {
+                throw unusable(IDENTITY, "it expired on " + LocalDate.ofInstant(end, ZoneOffset.UTC), null);
+            }
+        } catch (final GeneralSecurityException e) {
+            throw unusable(IDENTITY, "its certificate cannot be read", e);
         }
     }
 
@@ -107,13 +167,13 @@ public final class KeyFolder {
      */
     public static KeyFolder open(final Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw TransportException.badRequest("there are no keys in " + folder + ": make them by: " + making(folder));
+            throw TransportException.badRequest(folder + " is not a directory of keys");
         }
         OwnerOnly.require(folder);
         for (final String name : new String[] {IDENTITY, PASSWORD, PRE_SHARED}) {
             if (!Files.isRegularFile(folder.resolve(name))) {
                 throw TransportException.badRequest("the keys in " + folder + " are not complete, " + name
-                        + " is missing: remove the folder and make it again by: " + making(folder));
+                        + " is missing: if it holds nothing else, " + RECREATE);
             }
             OwnerOnly.require(folder.resolve(name));
         }
@@ -181,7 +241,7 @@ public final class KeyFolder {
             if (own == null) {
                 throw unusable(IDENTITY, "it holds no certificate named " + ALIAS, null);
             }
-            trusted.setCertificateEntry("own", own);
+            trusted.setCertificateEntry(OWN, own);
             int count = 0;
             for (final Certificate peer : peers()) {
                 trusted.setCertificateEntry("peer-" + count, peer);
@@ -238,15 +298,8 @@ public final class KeyFolder {
     }
 
     private TransportException unusable(final String name, final String why, final @Nullable Exception cause) {
-        final String message = path.resolve(name) + " cannot be used: " + why
-                + "; remove the folder and make it again by: " + making(path);
+        final String message = path.resolve(name) + " cannot be used: " + why + "; " + RECREATE;
         return TransportException.badRequest(message, cause);
-    }
-
-    private static String making(final Path folder) {
-        final String home = System.getenv("HOME");
-        final boolean isDefault = home != null && !home.isEmpty() && folder.equals(defaultPlace());
-        return isDefault ? "fizeau keys" : "fizeau keys --dir " + folder;
     }
 
     @Override
@@ -286,7 +339,7 @@ public final class KeyFolder {
                 if (!Files.getOwner(path).equals(Files.getOwner(THIS_PROCESS))) {
                     throw TransportException.badRequest(path + " is not used: it belongs to "
                             + Files.getOwner(path).getName()
-                            + ", who could read or change it; make keys of your own by: fizeau keys");
+                            + ", who could read or change it; select another directory with keys=DIR");
                 }
                 forOthers = EnumSet.copyOf(FOLDER);
                 forOthers.addAll(Files.getPosixFilePermissions(path));

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
@@ -17,6 +18,7 @@ import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Makes a folder of keys: an EC key with a certificate that it signed itself, by the {@code keytool} beside the running Java, and
@@ -26,40 +28,57 @@ public final class KeyMaker {
     private static final int PASSWORD_BYTES = 24;
     private static final Base64.Encoder PEM = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
+    /** For other programs. Fizeau verifies the certificate itself, not the host name. */
+    private static final String LOOPBACK_NAMES = "san=dns:localhost,ip:127.0.0.1,ip:::1";
+
     private KeyMaker() {}
 
     /**
-     * Makes it. Blocks for a second or so.
+     * Creates keys unless the directory already has content. Takes about a second. If several processes race, all end up
+     * with the keys of one of them.
      *
-     * @param folder where; must not be there yet. Folders above it are made, closed to others too.
-     * @param request what keys.
-     * @return the new folder.
-     * @throws TransportException if something is there already, keytool is missing or fails, or the folder cannot be written.
+     * @param folder the directory. Missing parents are created, also owner-only.
+     * @return whether this call created the keys.
+     * @throws TransportException if keytool is missing or fails, or the directory cannot be written.
      */
-    public static KeyFolder make(final Path folder, final KeyRequest request) {
+    public static boolean makeIfAbsent(final Path folder) {
+        return makeIfAbsent(folder, KeyRequest.DEFAULT);
+    }
+
+    static boolean makeIfAbsent(final Path folder, final KeyRequest request) {
         final Path place = folder.toAbsolutePath().normalize();
-        if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
-            throw TransportException.badRequest(
-                    place
-                            + " is there already and is left as it is: remove it first, if no other end uses its keys any more, or name another by --dir");
-        }
-        final Path above = place.getParent();
-        if (above == null) {
-            throw TransportException.badRequest(place + " cannot be a folder of keys: name another by --dir");
+        final Path parent = place.getParent();
+        if (parent == null || !isAbsent(place)) {
+            return false;
         }
         try {
-            Files.createDirectories(above, OwnerOnly.folder());
-            final Path unfinished = Files.createTempDirectory(above, ".keys-", OwnerOnly.folder());
+            if (!Files.isDirectory(parent)) {
+                Files.createDirectories(parent, OwnerOnly.folder());
+            }
+            final Path unfinished = Files.createTempDirectory(parent, ".keys-", OwnerOnly.folder());
             try {
                 fill(unfinished, request);
-                Files.move(unfinished, place);
+                // rename(2) replaces an empty directory, and fails if another process has published its keys.
+                Files.move(unfinished, place, StandardCopyOption.ATOMIC_MOVE);
+                return true;
             } finally {
                 OwnedFiles.delete(unfinished, "*");
             }
         } catch (final IOException | UnsupportedOperationException | GeneralSecurityException e) {
-            throw TransportException.badRequest("cannot make keys in " + place + ": " + e.getMessage(), e);
+            if (isAbsent(place)) {
+                throw TransportException.badRequest("cannot create keys in " + place + ": " + e, e);
+            }
+            return false;
         }
-        return KeyFolder.open(place);
+    }
+
+    /** Returns whether the path does not exist, or is an empty directory. */
+    static boolean isAbsent(final Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.findAny().isEmpty();
+        } catch (final IOException e) {
+            return !Files.exists(folder, LinkOption.NOFOLLOW_LINKS);
+        }
     }
 
     private static void fill(final Path folder, final KeyRequest request) throws IOException, GeneralSecurityException {
@@ -77,7 +96,7 @@ public final class KeyMaker {
                         + KeyFolder.ALIAS + " -storetype " + KeyFolder.STORE_TYPE + " -startdate " + sign
                         + request.startsInDays() + "d -validity " + request.validDays())
                 .split(" ", -1)));
-        command.addAll(List.of("-ext", request.subjectAlternativeNames(), "-keystore", identity.toString()));
+        command.addAll(List.of("-ext", LOOPBACK_NAMES, "-keystore", identity.toString()));
         command.addAll(List.of("-storepass:file", passwordFile.toString()));
         Command.must(command);
         OwnerOnly.close(identity);

@@ -12,7 +12,7 @@ public final class AesGcmLayer extends SealLayer {
     AesGcmLayer(final SealLimits limits) {
         super(
                 "aes-gcm",
-                "each message sealed with AES-256-GCM, by keys from 'fizeau keys'; fast where the processor has AES",
+                "each message sealed with AES-256-GCM, with a pre-shared key; fast where the processor has AES",
                 Suite.AES_GCM,
                 limits);
     }

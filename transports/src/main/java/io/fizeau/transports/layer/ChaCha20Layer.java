@@ -10,10 +10,6 @@ public final class ChaCha20Layer extends SealLayer {
     }
 
     ChaCha20Layer(final SealLimits limits) {
-        super(
-                "chacha20",
-                "each message sealed with ChaCha20-Poly1305, by keys from 'fizeau keys'",
-                Suite.CHACHA20,
-                limits);
+        super("chacha20", "each message sealed with ChaCha20-Poly1305, with a pre-shared key", Suite.CHACHA20, limits);
     }
 }

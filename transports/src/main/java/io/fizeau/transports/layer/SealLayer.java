@@ -71,7 +71,7 @@ abstract class SealLayer extends NamedLayer implements TransformLayer {
 
     @Override
     public final TransformSource source(final Settings settings, final Guarantees below) {
-        final byte[] key = KeyFolder.open(KeyFolder.place(settings)).preSharedKey();
+        final byte[] key = KeyFolder.openOrCreate(settings).preSharedKey();
         final NodeSecrets secrets = new NodeSecrets(key);
         Arrays.fill(key, (byte) 0);
         final boolean isReliable = below.has(Guarantee.RELIABLE);

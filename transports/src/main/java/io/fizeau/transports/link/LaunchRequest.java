@@ -4,18 +4,19 @@ import io.fizeau.core.error.TransportException;
 import java.util.List;
 
 /**
- * A request to the coordinator of a multi-host run to start a process. It cannot express a JVM option or a main class.
- * The coordinator checks it against its plan and builds the command line. Immutable.
+ * A request to the coordinator of a multi-host run to start a process. It cannot express a main class. The
+ * coordinator checks every field against its plan and builds the command line. Immutable.
  *
  * @param role the kind of process.
  * @param host the index of the target in {@link Link#hosts()}.
  * @param spec the transport's spec string.
  * @param parameters the values that the role defines, without tabs or line breaks.
+ * @param jvm the requester's JVM, with the paths of the requester's host.
  */
-public record LaunchRequest(Role role, int host, String spec, List<String> parameters) {
+public record LaunchRequest(Role role, int host, String spec, List<String> parameters, JvmCommand jvm) {
     /** The kinds of process that a run starts on other hosts. */
     public enum Role {
-        /** The server of a trial. Parameters: idle strategy, service time. */
+        /** The server of a trial. Parameters: idle strategy, service time, CPU. */
         SERVER,
         /** Load-balanced servers. Parameters: message size in bytes, then the slowdown factor of each server. */
         SIMULATED_SERVERS,
@@ -31,6 +32,11 @@ public record LaunchRequest(Role role, int host, String spec, List<String> param
         parameters = List.copyOf(parameters);
     }
 
+    /** Creates a request for a process with the JDK, build, plug-ins and options of this JVM. */
+    public LaunchRequest(final Role role, final int host, final String spec, final List<String> parameters) {
+        this(role, host, spec, parameters, JvmCommand.current().portable());
+    }
+
     static LaunchRequest parse(final String text) {
         final List<String> fields = List.of(text.split("\t", -1));
         try {
@@ -38,13 +44,14 @@ public record LaunchRequest(Role role, int host, String spec, List<String> param
                     Role.valueOf(fields.get(0)),
                     Integer.parseInt(fields.get(1)),
                     fields.get(2),
-                    fields.subList(3, fields.size()));
+                    fields.subList(4, fields.size()),
+                    JvmCommand.decode(fields.get(3)));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw TransportException.badRequest("malformed launch request: expected role, host and transport", e);
+            throw TransportException.badRequest("malformed launch request: expected role, host, transport and JVM", e);
         }
     }
 
     String text() {
-        return role.name() + '\t' + host + '\t' + spec + '\t' + String.join("\t", parameters);
+        return role.name() + '\t' + host + '\t' + spec + '\t' + jvm.encode() + '\t' + String.join("\t", parameters);
     }
 }

@@ -6,6 +6,7 @@ import io.fizeau.transports.link.impair.PathCounts;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a link did since its impairment was applied. Immutable.
@@ -45,29 +46,48 @@ public record LinkReport(
      * @return {@link #FINE}, or in one line why not.
      */
     public String verdict() {
+        return check().detail();
+    }
+
+    /** The note {@code link.status}, by which readers of a run decide. {@code link.verdict} explains it to people. */
+    private enum Status {
+        OK,
+        FAILED,
+        BYPASSED,
+        UNSCHEDULED_LOSS,
+        DELAY_INACCURATE
+    }
+
+    private record Check(Status status, String detail) {}
+
+    private Check check() {
         if (!trouble.isEmpty()) {
-            return trouble;
+            return new Check(Status.FAILED, trouble);
         }
         if (toServer.seen() + toClient.seen() == 0 && !impairment.equals(Impairment.NONE.text())) {
-            return "no packet came through the link: what was measured went past it";
+            return new Check(Status.BYPASSED, "no packet came through the link: what was measured went past it");
         }
         final long vanished = unscheduled + toServer.lostByOverflow() + toClient.lostByOverflow();
         if (vanished > 0) {
-            return vanished + " packets vanished that nobody had scheduled: the link could not keep up";
+            return new Check(
+                    Status.UNSCHEDULED_LOSS, vanished + " packets vanished unscheduled: the link could not keep up");
         }
         final Impairment asked = Impairment.parse(impairment);
-        final String there = delayVerdict("to the server", asked.toServer(), toServer);
-        return there.equals(FINE) ? delayVerdict("to the client", asked.toClient(), toClient) : there;
+        return delayError("to the server", asked.toServer(), toServer)
+                .or(() -> delayError("to the client", asked.toClient(), toClient))
+                .map(detail -> new Check(Status.DELAY_INACCURATE, detail))
+                .orElse(new Check(Status.OK, FINE));
     }
 
     /**
      * The report as notes.
      *
-     * @return name to text: {@code link}, {@code link.verdict} and what was counted.
+     * @return name to text: {@code link}, {@code link.status}, {@code link.verdict} and what was counted.
      */
     public Map<String, String> notes() {
         final Map<String, String> notes = new LinkedHashMap<>();
         notes.put("link", link);
+        notes.put("link.status", check().status().name());
         notes.put("link.verdict", verdict());
         notes.put("impairment", impairment);
         notes.put("link.tcp", tcp);
@@ -79,20 +99,20 @@ public record LinkReport(
     }
 
     /** What waits for a rate limit alone is not judged: the time of one packet on the wire is shorter than a wake-up. */
-    private static String delayVerdict(final String way, final OneWay asked, final PathCounts counts) {
+    private static Optional<String> delayError(final String way, final OneWay asked, final PathCounts counts) {
         if (counts.delayed() == 0 || asked.delayNs() == 0) {
-            return FINE;
+            return Optional.empty();
         }
         final double meanLateNs = (double) counts.lateNs() / counts.delivered();
         if (Math.abs(meanLateNs) <= DELAY_TOLERANCE * asked.delayNs()) {
-            return FINE;
+            return Optional.empty();
         }
-        return String.format(
+        return Optional.of(String.format(
                 Locale.ROOT,
                 "the delay %s is off by %.0f %%: packets came %.3f ms late in the mean over a link of %.3f ms",
                 way,
                 100 * meanLateNs / asked.delayNs(),
                 meanLateNs / 1e6,
-                asked.delayNs() / 1e6);
+                asked.delayNs() / 1e6));
     }
 }

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +32,7 @@ class KeyFolderIT {
     @Test
     void shouldMakeFilesThatOnlyTheirOwnerCanRead() throws IOException {
         final Path folder = temporary.resolve("deep/keys");
-        final KeyFolder keys = KeyMaker.make(folder, KeyRequest.forThisHost());
+        final KeyFolder keys = KeyFolder.openOrCreate(settings(folder));
         assertThat(permissions(folder)).isEqualTo("rwx------");
         assertThat(permissions(folder.getParent())).isEqualTo("rwx------");
         try (Stream<Path> files = Files.list(folder)) {
@@ -50,35 +52,35 @@ class KeyFolderIT {
     }
 
     @Test
-    void shouldNameTheHostsThatWereAskedForInTheCertificate() throws Exception {
-        final Path folder = temporary.resolve("keys");
-        KeyMaker.make(folder, new KeyRequest(List.of("bench2", "192.0.2.7", "2001:db8::7"), 0, 30));
-        try (var in = Files.newInputStream(folder.resolve(KeyFolder.CERTIFICATE))) {
-            final X509Certificate certificate =
-                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
-            assertThat(certificate.getSubjectAlternativeNames())
-                    .extracting(name -> String.valueOf(name.get(1)))
-                    .containsExactlyInAnyOrder(
-                            "localhost", "127.0.0.1", "0:0:0:0:0:0:0:1", "bench2", "192.0.2.7", "2001:db8:0:0:0:0:0:7");
+    void shouldPublishOneSetOfKeysWhenCreatorsRace() throws Exception {
+        final Path folder = Files.createDirectory(temporary.resolve("keys"));
+        final ExecutorService threads = Executors.newFixedThreadPool(3);
+        try {
+            final Callable<Boolean> create = () -> KeyMaker.makeIfAbsent(folder);
+            assertThat(threads.invokeAll(List.of(create, create, create)))
+                    .map(Future::get)
+                    .containsExactlyInAnyOrder(true, false, false);
+        } finally {
+            threads.shutdown();
         }
+        KeyFolder.open(folder).requireNotExpired();
+        try (Stream<Path> files = Files.list(temporary)) {
+            assertThat(files).containsExactly(folder);
+        }
+    }
+
+    @Test
+    void shouldReportAnExpiredCertificate() {
+        assertThatThrownBy(KeyFolder.open(TestKeys.expired())::requireNotExpired)
+                .hasMessageContainingAll("expired on", "delete the directory");
     }
 
     @Test
     void shouldLeaveWhatIsThereAsItIs() throws IOException {
         final Path folder = copyOf(TestKeys.folder());
         final byte[] before = Files.readAllBytes(folder.resolve(KeyFolder.PRE_SHARED));
-        assertThatThrownBy(() -> KeyMaker.make(folder, KeyRequest.forThisHost()))
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining("is there already");
+        assertThat(KeyMaker.makeIfAbsent(folder)).isFalse();
         assertThat(Files.readAllBytes(folder.resolve(KeyFolder.PRE_SHARED))).isEqualTo(before);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a b", "-x", "x,dns:y", "", "x\ny", "$(id)"})
-    void shouldRefuseWhatIsNoHost(final String host) {
-        assertThatThrownBy(() -> new KeyRequest(List.of(host), 0, 30))
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining("neither a name nor an address");
     }
 
     @ParameterizedTest
@@ -118,19 +120,19 @@ class KeyFolderIT {
         assertThatThrownBy(() -> KeyFolder.open(folder))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(name)
-                .hasMessageContaining("fizeau keys --dir " + folder);
+                .hasMessageContaining("delete the directory");
     }
 
     @Test
-    void shouldSayInOneLineHowKeysAreMade() {
-        final Settings settings = Settings.of(
-                "x",
-                List.of(KeyFolder.KEYS),
-                Map.of("keys", temporary.resolve("none").toString()));
-        assertThat(KeyFolder.availability(settings).reason())
-                .contains("there are no keys in " + temporary.resolve("none"))
-                .contains("fizeau keys")
-                .doesNotContain("\n");
+    void shouldBeAvailableWithoutCreatingKeys() {
+        assertThat(KeyFolder.availability(settings(temporary.resolve("new/keys")))
+                        .isAvailable())
+                .isTrue();
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    private static Settings settings(final Path folder) {
+        return Settings.of("x", List.of(KeyFolder.KEYS), Map.of("keys", folder.toString()));
     }
 
     @Test

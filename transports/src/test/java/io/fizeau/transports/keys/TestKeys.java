@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -24,22 +23,22 @@ public final class TestKeys {
 
     /** The keys that both ends of a test share. */
     public static Path folder() {
-        return made("ours", KeyRequest.forThisHost());
+        return made("ours", KeyRequest.DEFAULT);
     }
 
     /** Keys of somebody else: whole and valid, and trusted by nobody here. */
     public static Path foreign() {
-        return made("foreign", KeyRequest.forThisHost());
+        return made("foreign", KeyRequest.DEFAULT);
     }
 
     /** Keys whose certificate has expired. */
     public static Path expired() {
-        return made("expired", new KeyRequest(List.of(), -10, 2));
+        return made("expired", new KeyRequest(-10, 2));
     }
 
     /** Keys whose certificate is not valid yet. */
     public static Path early() {
-        return made("early", new KeyRequest(List.of(), 10, 2));
+        return made("early", new KeyRequest(10, 2));
     }
 
     /** The same keys as in another folder, whose holder trusts ours: we do not trust him for that. */
@@ -73,7 +72,9 @@ public final class TestKeys {
     private static Path made(final String name, final KeyRequest request) {
         return MADE.computeIfAbsent(name, any -> {
             try {
-                return KeyMaker.make(temporary().resolve(name), request).path();
+                final Path folder = temporary().resolve(name);
+                KeyMaker.makeIfAbsent(folder, request);
+                return folder;
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }

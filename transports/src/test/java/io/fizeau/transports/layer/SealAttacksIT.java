@@ -272,13 +272,11 @@ final class SealAttacksIT {
     }
 
     @Test
-    void shouldSayWhatToDoWhereThereAreNoKeys() {
-        final ConfiguredTransport transport = transports.resolve("tcp-nio+aes-gcm?keys=/nowhere/at/all");
+    void shouldBeUnavailableIfKeysCannotBeCreated() {
+        final ConfiguredTransport transport = transports.resolve("tcp-nio+aes-gcm?keys=/dev/null/keys");
 
         assertThat(transport.availability().isAvailable()).isFalse();
-        assertThat(transport.availability().reason())
-                .contains("/nowhere/at/all")
-                .contains("fizeau keys");
+        assertThat(transport.availability().reason()).contains("/dev/null/keys").contains("keys=DIR");
     }
 
     private Connection connect(final String name, final String seal) {

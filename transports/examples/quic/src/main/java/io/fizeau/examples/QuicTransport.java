@@ -81,6 +81,6 @@ public final class QuicTransport implements Transport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return new QuicNode(KeyFolder.place(settings), context);
+        return new QuicNode(KeyFolder.openOrCreate(settings).path(), context);
     }
 }

@@ -97,7 +97,7 @@ final class FolderTrust extends X509ExtendedTrustManager {
             } catch (final CertificateExpiredException e) {
                 throw new CertificateException(
                         named(certificate) + " expired on " + day(certificate.getNotAfter())
-                                + ": make new keys at its end",
+                                + ": delete the key directory on its host, and the next use creates new keys",
                         e);
             } catch (final CertificateNotYetValidException e) {
                 throw new CertificateException(

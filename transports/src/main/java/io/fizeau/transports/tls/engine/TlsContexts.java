@@ -73,7 +73,7 @@ public final class TlsContexts {
     }
 
     /**
-     * Whether the keys are there and the provider works here.
+     * Checks that the keys are usable or can be created, and that the provider works here.
      *
      * @param settings values for {@link #options()}.
      * @return that it can run, or the first thing that is missing and what to do.
@@ -89,14 +89,14 @@ public final class TlsContexts {
     }
 
     /**
-     * Reads the keys.
+     * Reads the keys, after creating them if they do not exist.
      *
      * @param settings values for {@link #options()}.
      * @return the contexts.
-     * @throws TransportException if there are no keys, they cannot be used, or the provider is missing.
+     * @throws TransportException if the keys cannot be created or used, or the provider is missing.
      */
     public static TlsContexts of(final Settings settings) {
-        final KeyFolder keys = KeyFolder.open(KeyFolder.place(settings));
+        final KeyFolder keys = KeyFolder.openOrCreate(settings);
         final boolean isMutual = settings.get(CLIENT_AUTH);
         final KeyManager[] own = keys.keyManagers();
         try {

@@ -1,5 +1,0 @@
-/** Ways to turn a record into bytes and back, to be compared by {@link io.fizeau.bench.suite.CodecBenchmark}. */
-@NullMarked
-package io.fizeau.bench.codec;
-
-import org.jspecify.annotations.NullMarked;

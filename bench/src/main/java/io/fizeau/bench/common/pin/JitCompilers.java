@@ -1,0 +1,184 @@
+package io.fizeau.bench.common.pin;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+
+/**
+ * HotSpot's compiler threads in one or more JVMs. On two CPUs, a compilation preempts a measuring thread. The threads are found
+ * in {@code /proc}; on other platforms they count as idle. Not thread-safe.
+ */
+public final class JitCompilers implements AutoCloseable {
+    /** An end to the wait: a program that never stops compiling is measured as it is. */
+    private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final long LOOK_EVERY_MS = 20;
+    private static final int QUIET_LOOKS = 2;
+    /** Compilers that use less than a twentieth of a processor are idle. */
+    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS) / 20;
+
+    private final byte[] buffer = new byte[128];
+    private final List<Path> processes;
+    private final Set<String> knownThreadIds = new HashSet<>();
+
+    private final List<CompilerThread> threads = new ArrayList<>();
+
+    /** Watches the JVMs with these process ids, which may repeat. */
+    public JitCompilers(final List<Long> pids) {
+        this.processes = pids.stream()
+                .distinct()
+                .map(pid -> Path.of("/proc", Long.toString(pid), "task"))
+                .toList();
+    }
+
+    /**
+     * Waits until the compilers are idle, for at most three seconds.
+     *
+     * @param betweenLooks what the thread has to do every 20 ms.
+     */
+    public void awaitIdle(final Runnable betweenLooks) {
+        final long startNs = System.nanoTime();
+        long before = cpuNs();
+        int quiet = 0;
+        while (quiet < QUIET_LOOKS && System.nanoTime() - startNs < LIMIT_NS) {
+            try {
+                Thread.sleep(LOOK_EVERY_MS);
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+            betweenLooks.run();
+            final long now = cpuNs();
+            quiet = now - before < QUIET_NS ? quiet + 1 : 0;
+            before = now;
+        }
+    }
+
+    /** Returns whether a compiler thread that {@link #cpuNs()} has found is running or runnable. Does not allocate. */
+    public boolean isCompiling() {
+        for (int i = 0; i < threads.size(); i++) {
+            // The state follows the thread's name, which is in parentheses.
+            final int length = reread(threads.get(i).stat);
+            int end = 0;
+            while (end < length && buffer[end] != ')') {
+                end++;
+            }
+            if (end + 2 < length && buffer[end + 2] == 'R') {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Lets the current compiler threads run only on an otherwise idle CPU. They then compile between slices
+     * instead of preempting a measuring thread. Do not call this on an oversubscribed host: a starved compiler thread
+     * delays safepoints by hundreds of milliseconds (priority inversion).
+     */
+    public void deprioritise() {
+        processes.forEach(this::discoverThreads);
+        threads.forEach(thread -> ThreadPriority.setIdle(thread.id));
+    }
+
+    /** Undoes {@link #deprioritise()}. Has no effect in an unprivileged process. */
+    public void restorePriority() {
+        threads.forEach(thread -> ThreadPriority.setNormal(thread.id));
+    }
+
+    /** Returns whether {@link #cpuNs()} has found a compiler thread. */
+    public boolean isObservable() {
+        return !threads.isEmpty();
+    }
+
+    /** Returns whether {@link #cpuNs()} has found a thread of the optimising compiler. */
+    public boolean hasC2() {
+        return threads.stream().anyMatch(thread -> thread.name.startsWith("C2"));
+    }
+
+    /** Finds new compiler threads, and returns the total CPU time of all. Never decreases. */
+    public long cpuNs() {
+        processes.forEach(this::discoverThreads);
+        return knownCpuNs();
+    }
+
+    /** Returns the total CPU time of the threads found so far. HotSpot never ends the first thread of each compiler. */
+    public long knownCpuNs() {
+        long sumNs = 0;
+        for (int i = 0; i < threads.size(); i++) {
+            final CompilerThread thread = threads.get(i);
+            final int length = reread(thread.schedstat);
+            long valueNs = 0;
+            for (int digit = 0; digit < length && buffer[digit] != ' '; digit++) {
+                valueNs = 10 * valueNs + buffer[digit] - '0';
+            }
+            thread.cpuNs = Math.max(thread.cpuNs, valueNs);
+            sumNs += thread.cpuNs;
+        }
+        return sumNs;
+    }
+
+    private void discoverThreads(final Path tasks) {
+        final String[] ids = tasks.toFile().list();
+        if (ids == null) {
+            return;
+        }
+        for (final String id : ids) {
+            final String name = knownThreadIds.add(id) ? read(tasks + "/" + id + "/comm") : "";
+            // The kernel truncates names to 15 characters: C1 CompilerThre, C2 CompilerThre.
+            if (name.contains(" CompilerThre")) {
+                try {
+                    threads.add(new CompilerThread(name, tasks.resolve(id)));
+                } catch (final IOException ignored) {
+                    // The thread has just ended.
+                }
+            }
+        }
+    }
+
+    private String read(final String file) {
+        // java.io runs far less bytecode than java.nio.file, so polling does not itself keep the compilers busy.
+        try (FileInputStream in = new FileInputStream(file)) {
+            return new String(buffer, 0, Math.max(0, in.read(buffer)), StandardCharsets.ISO_8859_1);
+        } catch (final IOException e) {
+            return ""; // the thread has ended
+        }
+    }
+
+    /** Reads the start of an open file into the buffer, and returns the length; 0 if its thread has ended. */
+    private int reread(final RandomAccessFile file) {
+        try {
+            file.seek(0);
+            return file.read(buffer);
+        } catch (final IOException e) {
+            return 0;
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(thread -> CloseHelper.quietCloseAll(thread.schedstat, thread.stat));
+    }
+
+    private static final class CompilerThread {
+        final int id;
+        final String name;
+        final RandomAccessFile schedstat;
+        final RandomAccessFile stat;
+        long cpuNs; // the last reading, which still counts after HotSpot has ended the thread
+
+        CompilerThread(final String name, final Path directory) throws IOException {
+            this.id = Integer.parseInt(directory.getFileName().toString());
+            this.name = name;
+            this.schedstat = new RandomAccessFile(directory.resolve("schedstat").toFile(), "r");
+            this.stat = new RandomAccessFile(directory.resolve("stat").toFile(), "r");
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.fizeau.bench.common.pin;
+
+import io.fizeau.bench.common.pin.PinnedThreads.NodeThread;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.EffectiveSettings;
+import io.fizeau.core.transport.ThreadRole.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/** Converts the settings and threads that a transport reports into the notes of a fork. Stateless. */
+public final class TransportNotes {
+    private TransportNotes() {}
+
+    /**
+     * Returns the notes of one process.
+     *
+     * @param end the prefix of each key: {@code client} or {@code server}.
+     * @param threads the thread factory of the open node.
+     */
+    public static Map<String, String> of(
+            final String end, final ConfiguredTransport transport, final PinnedThreads threads) {
+        final EffectiveSettings effective = transport.effectiveSettings();
+        final List<NodeThread> all = threads.nodeThreads();
+        final Map<String, String> notes = new LinkedHashMap<>();
+        notes.put(end + "Settings", transport.effectiveSpec().text());
+        notes.put(end + "TransportThreads", describe(all, threads.pinTrouble().isEmpty()));
+        if (effective.batchBytes() > 0) {
+            notes.put(end + "BatchBytes", Integer.toString(effective.batchBytes()));
+        }
+        if (!effective.driverMode().isEmpty()) {
+            notes.put(end + "Driver", effective.driverMode());
+        }
+        final long spinning = all.stream()
+                .map(NodeThread::role)
+                .filter(role -> role.spins() && role.kind() != Kind.WORKER)
+                .count();
+        if (spinning > 0) {
+            notes.put(end + "DriverSpins", Long.toString(spinning));
+        }
+        final long unpinned = all.stream()
+                .filter(thread -> thread.role().kind() == Kind.DRIVER)
+                .filter(thread ->
+                        thread.cpus().size() != 1 || !threads.pinTrouble().isEmpty())
+                .count();
+        if (unpinned > 0) {
+            notes.put(end + "DriverUnpinned", Long.toString(unpinned));
+        }
+        return notes;
+    }
+
+    private static String describe(final List<NodeThread> threads, final boolean hasAffinity) {
+        final Map<String, Integer> counts = new TreeMap<>();
+        for (final NodeThread thread : threads) {
+            counts.merge(
+                    thread.role().name()
+                            + (thread.role().spins() ? " spinning" : "")
+                            + (hasAffinity ? " on CPU " + thread.cpus() : ""),
+                    1,
+                    Integer::sum);
+        }
+        final StringJoiner text = new StringJoiner("; ").setEmptyValue("none");
+        counts.forEach((description, count) -> text.add(count + " " + description));
+        return text.toString();
+    }
+}

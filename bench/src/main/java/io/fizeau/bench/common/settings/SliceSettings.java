@@ -1,0 +1,43 @@
+package io.fizeau.bench.common.settings;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The settings of a time-sliced fork, in which each JMH iteration is one slice. Its servers inherit them. Immutable.
+ *
+ * @param warmUpSlices the number of warm-up iterations.
+ * @param slicesPerInterval the number of measured slices whose latencies and costs are reported together.
+ * @param socket the Unix socket at which the coordinator schedules the slices.
+ */
+public record SliceSettings(int warmUpSlices, int slicesPerInterval, Path socket) {
+    /** The system property that holds the settings. */
+    public static final String PROPERTY = "fizeau.slices";
+
+    private static final Optional<SliceSettings> OF_THIS_PROCESS =
+            Optional.ofNullable(System.getProperty(PROPERTY)).map(SliceSettings::parse);
+
+    /** Returns the settings of this process; empty if it is not sliced. */
+    public static Optional<SliceSettings> ofThisProcess() {
+        return OF_THIS_PROCESS;
+    }
+
+    private static SliceSettings parse(final String text) {
+        final String[] fields = text.split(",", 3);
+        return new SliceSettings(Integer.parseInt(fields[0]), Integer.parseInt(fields[1]), Path.of(fields[2]));
+    }
+
+    /** Returns the JVM option that passes these settings to a fork. */
+    public String jvmArgument() {
+        return "-D" + PROPERTY + '=' + warmUpSlices + ',' + slicesPerInterval + ',' + socket;
+    }
+
+    /**
+     * Returns whether an iteration starts an interval. The warm-up has two, because the adaptive warm-up runs between them.
+     *
+     * @param iteration from 0, including the warm-up.
+     */
+    public boolean startsInterval(final int iteration) {
+        return iteration < warmUpSlices ? iteration <= 1 : (iteration - warmUpSlices) % slicesPerInterval == 0;
+    }
+}

@@ -1,0 +1,102 @@
+package io.fizeau.bench.common.stall;
+
+import com.sun.jna.Native;
+import com.sun.jna.Platform;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.agrona.CloseHelper;
+
+/**
+ * The Linux scheduler's counters for one thread, from getrusage(2) and {@code /proc/thread-self/schedstat}. Only that
+ * thread may call {@link #update()}, which does not allocate.
+ */
+final class SchedulerStats implements AutoCloseable {
+    private static final int RUSAGE_THREAD = 1;
+    private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
+
+    // struct rusage on 64-bit Linux, in longs
+    private static final int RUSAGE_LENGTH = 18;
+    private static final int RU_NVCSW = 16;
+    private static final int RU_NIVCSW = 17;
+
+    private final RandomAccessFile schedstat;
+    private final long[] rusage = new long[RUSAGE_LENGTH];
+    private final byte[] line = new byte[128];
+    private long runQueueNs; // written by update
+
+    private SchedulerStats(final RandomAccessFile schedstat) {
+        this.schedstat = schedstat;
+    }
+
+    /** Returns the counters of the calling thread, or empty if the platform does not provide them. */
+    static Optional<SchedulerStats> ofCurrentThread() {
+        try {
+            return Platform.isLinux()
+                            && Platform.is64Bit()
+                            && LibC.getrusage(RUSAGE_THREAD, new long[RUSAGE_LENGTH]) == 0
+                    ? Optional.of(new SchedulerStats(new RandomAccessFile("/proc/thread-self/schedstat", "r")))
+                    : Optional.empty();
+        } catch (final IOException | LinkageError e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the CPU time of this process, including ended threads. The JDK's own value has a resolution of 10 ms. */
+    static long processCpuNs(final long[] timespec) {
+        LibC.clock_gettime(CLOCK_PROCESS_CPUTIME_ID, timespec);
+        return timespec[0] * 1_000_000_000L + timespec[1];
+    }
+
+    void update() {
+        final long switches = rusage[RU_NVCSW] + rusage[RU_NIVCSW];
+        LibC.getrusage(RUSAGE_THREAD, rusage);
+        if (rusage[RU_NVCSW] + rusage[RU_NIVCSW] != switches) {
+            runQueueNs = readRunQueueNs();
+        }
+    }
+
+    long voluntarySwitches() {
+        return rusage[RU_NVCSW];
+    }
+
+    /** Returns the total time for which the thread was runnable without a CPU. */
+    long runQueueNs() {
+        return runQueueNs;
+    }
+
+    private long readRunQueueNs() {
+        try {
+            schedstat.seek(0);
+            final int length = schedstat.read(line);
+            int field = 0;
+            long value = 0;
+            for (int i = 0; i < length; i++) {
+                if (line[i] == ' ') {
+                    field++;
+                } else if (field == 1) {
+                    value = 10 * value + line[i] - '0';
+                }
+            }
+            return value;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(schedstat);
+    }
+
+    private static final class LibC {
+        static {
+            Native.register(LibC.class, Platform.C_LIBRARY_NAME);
+        }
+
+        static native int getrusage(int who, long[] usage);
+
+        static native int clock_gettime(int clock, long[] timespec);
+    }
+}

@@ -1,0 +1,210 @@
+package io.fizeau.bench.common.stall;
+
+import io.fizeau.results.metric.StallMetrics;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.CompilerControl;
+
+/**
+ * A detector of host stalls in one spinning thread. A stall is time in which the thread was runnable but had no CPU:
+ * preemption or steal time. CPU work, interrupts, sleeps and GC pauses are not stalls.
+ *
+ * <p>The harness's loops emit heartbeats; transports do not cooperate. After a gap between two heartbeats, the
+ * scheduler's counters show how much of it was a stall. Only the owning thread may emit heartbeats, which do not
+ * allocate. Any thread may call {@link #drain()}.
+ */
+public final class StallDetector implements AutoCloseable {
+    /** The shortest stall that is logged. */
+    public static final long THRESHOLD_NS = StallMetrics.THRESHOLD_NS;
+
+    /** A detector that ignores heartbeats. Thread-safe. */
+    public static final StallDetector DISABLED = new StallDetector(null);
+
+    private static final int CAPACITY = 1 << 16;
+    private static final int POLLS_PER_HEARTBEAT = 16;
+
+    /** Keeps interruptions below the threshold from accumulating into a stall. */
+    private static final long SAMPLE_INTERVAL_NS = 4_000_000;
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final GarbageCollectorMXBean[] COLLECTORS =
+            ManagementFactory.getGarbageCollectorMXBeans().toArray(GarbageCollectorMXBean[]::new);
+    private static final AtomicInteger OPEN_COUNT = new AtomicInteger();
+
+    private final @Nullable SchedulerStats stats;
+    private final Thread owner = Thread.currentThread();
+    private final long[] ring;
+    private final long[] timespec = new long[2];
+    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong shortPreemptionsNs = new AtomicLong();
+
+    // Written by the owning thread.
+    private int pollsUntilHeartbeat;
+    private long heartbeatNs;
+    private long sampleNs;
+    private long sampleCpuNs;
+    private long sampleProcessCpuNs;
+    private long gcCount;
+
+    // Guarded by this.
+    private long drained;
+    private long backgroundCpuNs;
+    private long pausedCpuNs;
+    private Thread drainer = owner;
+    private boolean isPaused;
+    private boolean isClosed;
+
+    private StallDetector(final @Nullable SchedulerStats stats) {
+        this.stats = stats;
+        this.ring = new long[stats == null ? 0 : 2 * CAPACITY];
+    }
+
+    /** Opens a detector for the calling thread, which closes it. Returns {@link #DISABLED} on unsupported platforms. */
+    public static StallDetector open() {
+        final Optional<SchedulerStats> stats =
+                THREADS.isThreadCpuTimeSupported() ? SchedulerStats.ofCurrentThread() : Optional.empty();
+        if (stats.isEmpty()) {
+            return DISABLED;
+        }
+        final StallDetector detector = new StallDetector(stats.get());
+        detector.heartbeatNs = System.nanoTime();
+        detector.sample(stats.get(), detector.heartbeatNs);
+        OPEN_COUNT.incrementAndGet();
+        return detector;
+    }
+
+    /** Returns whether any thread of this process detects stalls. */
+    public static boolean isAnyOpen() {
+        return OPEN_COUNT.get() > 0;
+    }
+
+    /** Returns whether this detector logs stalls. */
+    public boolean isEnabled() {
+        return stats != null;
+    }
+
+    /** Emits a heartbeat at a {@link System#nanoTime()} that the caller has just read. */
+    public void heartbeat(final long nowNs) {
+        if (stats != null) {
+            if (nowNs - heartbeatNs > THRESHOLD_NS || nowNs - sampleNs > SAMPLE_INTERVAL_NS) {
+                sample(stats, nowNs);
+            }
+            heartbeatNs = nowNs;
+            pollsUntilHeartbeat = POLLS_PER_HEARTBEAT;
+        }
+    }
+
+    /** Reads the clock and emits a heartbeat. */
+    public void heartbeat() {
+        if (stats != null) {
+            heartbeat(System.nanoTime());
+        }
+    }
+
+    /** Counts a poll, and emits a heartbeat after several, so that clock reads do not delay most messages. */
+    public void onPoll() {
+        if (stats != null && --pollsUntilHeartbeat <= 0) {
+            heartbeat(System.nanoTime());
+        }
+    }
+
+    /** The clock is read before the CPU time because that system call can reschedule: the next gap then has the stall. */
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // a rare branch must not deoptimise the measured loop
+    private void sample(final SchedulerStats counters, final long nowNs) {
+        final long voluntarySwitches = counters.voluntarySwitches();
+        final long runQueueNs = counters.runQueueNs();
+        counters.update();
+        final long cpuNs = THREADS.getCurrentThreadCpuTime();
+        final long processCpuNs = SchedulerStats.processCpuNs(timespec);
+        final long stalledNs;
+        if (counters.voluntarySwitches() == voluntarySwitches) {
+            stalledNs = nowNs - sampleNs - (cpuNs - sampleCpuNs);
+        } else {
+            // The host prolongs a GC pause by the time in which no thread of the process has a CPU.
+            final long gcStalledNs = hasCollected() ? nowNs - sampleNs - (processCpuNs - sampleProcessCpuNs) : 0;
+            stalledNs = Math.max(gcStalledNs, counters.runQueueNs() - runQueueNs);
+        }
+        sampleProcessCpuNs = processCpuNs;
+        sampleNs = nowNs;
+        sampleCpuNs = cpuNs;
+        final long gapNs = nowNs - heartbeatNs;
+        if (Math.min(stalledNs, gapNs) >= THRESHOLD_NS) {
+            // The position in the gap is unknown. The latest one never hides the slow operation that began the gap.
+            // The margin covers the context switches, which count as the thread's CPU time.
+            final long index = written.getPlain();
+            ring[slot(index)] = nowNs - Math.min(gapNs, stalledNs + THRESHOLD_NS);
+            ring[slot(index) + 1] = nowNs;
+            written.setRelease(index + 1);
+        } else if (stalledNs > 0) {
+            shortPreemptionsNs.setRelease(
+                    shortPreemptionsNs.getPlain() + Math.min(stalledNs, counters.runQueueNs() - runQueueNs));
+        }
+    }
+
+    /**
+     * Returns the stalls since the previous call, or empty if the detector is disabled or its buffer has overflowed.
+     * The log's background CPU time is that of all threads of this process except the owner and the caller, so
+     * consecutive calls must come from the same thread. Preemptions below the threshold stay in every latency and are
+     * deducted from that time; the result is negative if the peer's threads caused them.
+     */
+    public synchronized Optional<StallLog> drain() {
+        if (stats == null || isClosed) {
+            return Optional.empty();
+        }
+        final long previousCpuNs = backgroundCpuNs;
+        drainer = Thread.currentThread();
+        backgroundCpuNs = (isPaused ? 0 : otherThreadsCpuNs()) - pausedCpuNs;
+        final long first = drained;
+        drained = written.getAcquire();
+        if (drained - first >= CAPACITY) {
+            return Optional.empty();
+        }
+        final long[] intervals = new long[2 * (int) (drained - first)];
+        for (int i = 0; i < intervals.length; i += 2) {
+            System.arraycopy(ring, slot(first + i / 2), intervals, i, 2);
+        }
+        return Optional.of(new StallLog(intervals, backgroundCpuNs - previousCpuNs));
+    }
+
+    /** Stops or resumes counting background CPU time, and emits a heartbeat. Only the owning thread may call it. */
+    public synchronized void setPaused(final boolean pauses) {
+        if (stats != null && pauses != isPaused) {
+            heartbeat();
+            isPaused = pauses;
+            pausedCpuNs += pauses ? -otherThreadsCpuNs() : otherThreadsCpuNs();
+        }
+    }
+
+    private long otherThreadsCpuNs() {
+        final long foregroundCpuNs = THREADS.getThreadCpuTime(owner.getId())
+                + (owner.equals(drainer) ? 0 : THREADS.getThreadCpuTime(drainer.getId()));
+        return SchedulerStats.processCpuNs(new long[2]) - foregroundCpuNs - shortPreemptionsNs.getAcquire();
+    }
+
+    private boolean hasCollected() {
+        final long previous = gcCount;
+        gcCount = 0;
+        for (final GarbageCollectorMXBean collector : COLLECTORS) {
+            gcCount += collector.getCollectionCount();
+        }
+        return gcCount != previous;
+    }
+
+    private static int slot(final long index) {
+        return 2 * (int) (index & (CAPACITY - 1));
+    }
+
+    @Override
+    public synchronized void close() {
+        if (stats != null && !isClosed) {
+            isClosed = true;
+            stats.close();
+            OPEN_COUNT.decrementAndGet();
+        }
+    }
+}

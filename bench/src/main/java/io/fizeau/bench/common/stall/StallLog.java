@@ -1,0 +1,135 @@
+package io.fizeau.bench.common.stall;
+
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * The disjoint intervals in which at least one measuring thread was stalled. Times are {@link System#nanoTime()} values,
+ * which the processes of a Linux host share. Immutable.
+ */
+public final class StallLog {
+    private final long[] startsNs;
+    private final long[] endsNs;
+    private final long[] cumulativeNs;
+    private final int size;
+    private final long backgroundCpuNs;
+
+    /** Creates the union of intervals, given as pairs of start and end in any order. */
+    StallLog(final long[] intervals, final long backgroundCpuNs) {
+        this.backgroundCpuNs = backgroundCpuNs;
+        this.startsNs = new long[intervals.length / 2];
+        this.endsNs = new long[startsNs.length];
+        this.cumulativeNs = new long[startsNs.length + 1];
+        Arrays.setAll(startsNs, i -> intervals[2 * i]);
+        Arrays.setAll(endsNs, i -> intervals[2 * i + 1]);
+        // A union does not depend on which end belongs to which start.
+        Arrays.sort(startsNs);
+        Arrays.sort(endsNs);
+        int count = 0;
+        for (int i = 0; i < startsNs.length; i++) {
+            if (count == 0 || startsNs[i] > endsNs[count - 1]) {
+                startsNs[count++] = startsNs[i];
+            }
+            endsNs[count - 1] = endsNs[i];
+            cumulativeNs[count] = cumulativeNs[count - 1] + endsNs[i] - startsNs[count - 1];
+        }
+        this.size = count;
+    }
+
+    /**
+     * Parses the result of {@link #encode()}.
+     *
+     * @throws NumberFormatException if the line is malformed.
+     */
+    public static StallLog decode(final String line) {
+        final long[] values =
+                Arrays.stream(line.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+        return new StallLog(Arrays.copyOfRange(values, 1, values.length), values[0]);
+    }
+
+    /** Returns the log as one line of text. */
+    public String encode() {
+        final StringBuilder line = new StringBuilder().append(backgroundCpuNs);
+        for (final long timeNs : intervals(0)) {
+            line.append(' ').append(timeNs);
+        }
+        return line.toString();
+    }
+
+    /**
+     * Returns the union of the client's and the server's log, both drained by the client.
+     *
+     * @param isSameProcess whether both run in one JVM, where only the server's background CPU time excludes both threads.
+     */
+    public static StallLog union(final StallLog client, final StallLog server, final boolean isSameProcess) {
+        final long[] both = Arrays.copyOf(client.intervals(0), 2 * (client.size + server.size));
+        System.arraycopy(server.intervals(0), 0, both, 2 * client.size, 2 * server.size);
+        return new StallLog(both, server.backgroundCpuNs + (isSameProcess ? 0 : client.backgroundCpuNs));
+    }
+
+    /** Returns the parts of the stalls that lie within windows, given as pairs of start and end. */
+    StallLog within(final long[] windowsNs) {
+        final LongStream.Builder intervals = LongStream.builder();
+        for (int window = 0; window < windowsNs.length; window += 2) {
+            for (int i = Math.max(0, countStarted(windowsNs[window]) - 1);
+                    i < countStarted(windowsNs[window + 1]);
+                    i++) {
+                if (endsNs[i] > windowsNs[window]) {
+                    intervals
+                            .add(Math.max(startsNs[i], windowsNs[window]))
+                            .add(Math.min(endsNs[i], windowsNs[window + 1]));
+                }
+            }
+        }
+        return new StallLog(intervals.build().toArray(), backgroundCpuNs);
+    }
+
+    /** Returns the stalled time between two instants, or 0 if the second is earlier. */
+    public long stalledNs(final long fromNs, final long toNs) {
+        return Math.max(0, stalledUntilNs(toNs) - stalledUntilNs(fromNs));
+    }
+
+    /** Returns the CPU time of the other threads of client and server, which may have caused stalls. */
+    long backgroundCpuNs() {
+        return backgroundCpuNs;
+    }
+
+    /** Returns a log in which each stall is followed by a recovery window of the given fraction of its length. */
+    StallLog withRecovery(final double fraction) {
+        return new StallLog(intervals(fraction), backgroundCpuNs);
+    }
+
+    boolean contains(final long timeNs) {
+        final int started = countStarted(timeNs);
+        return started > 0 && timeNs < endsNs[started - 1];
+    }
+
+    /** Returns the number of stalls that started before the instant. */
+    int countStarted(final long timeNs) {
+        final int index = Arrays.binarySearch(startsNs, 0, size, timeNs);
+        return index < 0 ? -index - 1 : index;
+    }
+
+    /** Returns the longest stall, clipped to the two instants. */
+    long maxNs(final long fromNs, final long toNs) {
+        long maxNs = 0;
+        for (int i = 0; i < size; i++) {
+            maxNs = Math.max(maxNs, Math.min(toNs, endsNs[i]) - Math.max(fromNs, startsNs[i]));
+        }
+        return maxNs;
+    }
+
+    private long stalledUntilNs(final long timeNs) {
+        final int started = countStarted(timeNs);
+        return started == 0 ? 0 : cumulativeNs[started] - Math.max(0, endsNs[started - 1] - timeNs);
+    }
+
+    private long[] intervals(final double extension) {
+        final long[] intervals = new long[2 * size];
+        for (int i = 0; i < size; i++) {
+            intervals[2 * i] = startsNs[i];
+            intervals[2 * i + 1] = endsNs[i] + (long) (extension * (endsNs[i] - startsNs[i]));
+        }
+        return intervals;
+    }
+}

@@ -1,0 +1,5 @@
+/** Detection of host stalls, and bounds on the latency without them; see {@code docs/stall-correction.md}. */
+@NullMarked
+package io.fizeau.bench.common.stall;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.results.cli.ChooseCommand;
+import io.fizeau.results.cli.CommandErrors;
+import io.fizeau.results.cli.CompareCommand;
+import io.fizeau.results.cli.ExportCommand;
+import io.fizeau.results.cli.HistoryCommand;
+import io.fizeau.results.cli.QueryCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The registry of the subcommands of {@code fizeau}. */
+final class Commands {
+    /** A heading in the help text, with its commands. */
+    record Group(String title, List<Entry> commands) {
+        Group(final String title, final Entry... commands) {
+            this(title, List.of(commands));
+        }
+    }
+
+    /** A command; the factory creates its picocli-annotated object. */
+    record Entry(String name, String summary, Function<LaunchSettings, Object> factory) {}
+
+    static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Measure",
+                    new Entry("run", "compare transports, options, builds or JVMs", RunCommand::new),
+                    new Entry("sweep", "find the highest sustainable message rate", SweepCommand::new),
+                    new Entry("serve", "start a server for a client on another host", ServeCommand::new)),
+            new Group(
+                    "Analyse",
+                    new Entry("show", "results, HTML report, traces or progress of a run", ShowTraceCommand::new),
+                    new Entry("compare", "compare two runs; a regression gate for CI", unused -> new CompareCommand()),
+                    new Entry("history", "a metric over time, with change points", unused -> new HistoryCommand()),
+                    new Entry("choose", "rank transports by your requirements", unused -> new ChooseCommand()),
+                    new Entry("export", "write runs as Parquet, CSV or ZIP", unused -> new ExportCommand()),
+                    new Entry("query", "run SQL on exported runs", unused -> new QueryCommand())),
+            new Group(
+                    "Set up",
+                    new Entry("list", "list transports, layers and their guarantees", ListCommand::new),
+                    new Entry("check", "run the conformance tests (TCK) on a transport", CheckCommand::new),
+                    new Entry("new", "create a Maven project for your transport or layer", NewCommand::new),
+                    new Entry("doctor", "check this machine; --self-test validates the harness", DoctorCommand::new),
+                    new Entry("help", "the options of a command; --completion for bash and zsh", HelpCommand::new)));
+
+    /** The replacement of each removed command. */
+    static final Map<String, String> REMOVED = Map.ofEntries(
+            Map.entry("aa", "'fizeau run --against self'"),
+            Map.entry("aa-report", "'fizeau show RUN'"),
+            Map.entry("submit", "'fizeau run --slurm N' or 'fizeau sweep --slurm N'"),
+            Map.entry("status", "'fizeau show RUN' or 'fizeau show RUN --progress'"),
+            Map.entry("report", "'fizeau show RUN --html' or 'fizeau compare BASE CANDIDATE --html'"),
+            Map.entry("explain", "'fizeau show RUN --trace'"),
+            Map.entry("pack", "'fizeau export RUN --format zip'"),
+            Map.entry("keys", "'fizeau run', 'check' or 'serve', which create the keys on first use"),
+            Map.entry("verify-instrument", "'fizeau doctor --self-test'"),
+            Map.entry("notebooks", "the script notebooks/run.sh"),
+            Map.entry("artifact", "the script results/reference/artifact"));
+
+    private Commands() {}
+
+    static List<Entry> all() {
+        return GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
+    }
+
+    static List<String> names() {
+        return all().stream().map(Entry::name).toList();
+    }
+
+    /** Returns the error message for a name that is not registered. */
+    static String unknown(final String name) {
+        return REMOVED.containsKey(name)
+                ? "The command '" + name + "' was removed. Use " + REMOVED.get(name) + '.'
+                : "Unknown command '" + name + "'." + CommandErrors.suggestion(name, names());
+    }
+}

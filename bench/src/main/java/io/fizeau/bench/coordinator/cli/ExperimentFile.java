@@ -1,0 +1,299 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.cli.CommandErrors;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * An experiment in YAML. Its keys are the options of the command in camel case, so the two cannot diverge, plus
+ * {@code variants} and {@code jmh}. Every error is a {@link TransportException} that names the line. Not thread-safe.
+ */
+final class ExperimentFile {
+    static final String VARIANTS = "variants";
+    static final String JMH = "jmh";
+
+    /** Splits a string of JVM options, but not a value that contains a space. */
+    static final String BETWEEN_JVM_OPTIONS = "\\s+(?=-)";
+
+    /** The options that describe one invocation, and not the experiment. */
+    private static final Set<String> INVOCATION = Set.of("out", "wait", "dryRun", "debug", "help", "version");
+
+    private static final Map<String, String> SYNONYMS =
+            Map.of("jdk", "java", "jvm", "java", "forks", "rounds", "jvmArgsAppend", "jvmArgs", "params", JMH);
+
+    private static final List<String> VARIANT_KEYS = List.of("transport", "build", "plugin", "java", "jvmArgs");
+    private static final Pattern VARIANT_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
+
+    private final Path path;
+    private final Map<String, Integer> lines = new HashMap<>();
+    private final List<Variant> variants = new ArrayList<>();
+    private final List<String> jmh = new ArrayList<>();
+
+    private ExperimentFile(final Path path) {
+        this.path = path;
+    }
+
+    /** Reads a file, and sets each of its options that the command line does not set. */
+    static ExperimentFile read(final Path path, final CommandSpec command) {
+        final ExperimentFile file = new ExperimentFile(path);
+        final Map<String, OptionSpec> options = keys(command);
+        final List<String> known = new ArrayList<>(options.keySet());
+        known.addAll(List.of(VARIANTS, JMH));
+        final ParseResult commandLine = command.commandLine().getParseResult();
+        file.entries(file.parse(), "", known).forEach((key, node) -> {
+            final OptionSpec option = options.get(key);
+            if (option != null) {
+                final Object value = file.value(key, node, option);
+                if (commandLine.hasMatchedOption(option)) {
+                    file.lines.remove(key);
+                } else {
+                    option.setValue(value);
+                }
+            } else if (key.equals(JMH)) {
+                file.jmh.addAll(file.texts(key, node, node instanceof ScalarNode ? "\\s+" : ""));
+            } else {
+                file.entries(node, VARIANTS + '.', List.of()).forEach(file::addVariant);
+            }
+        });
+        return file;
+    }
+
+    /** Maps each key to its option, in the order of the help text. */
+    static Map<String, OptionSpec> keys(final CommandSpec command) {
+        final Map<String, OptionSpec> keys = new LinkedHashMap<>();
+        for (final OptionSpec option : command.options()) {
+            final String key = camelCase(option.longestName().substring(2));
+            if (!option.hidden() && !INVOCATION.contains(key)) {
+                keys.put(key, option);
+            }
+        }
+        return keys;
+    }
+
+    /** Returns the YAML of a map of keys, without those whose value is empty or false. */
+    static String write(final Map<String, ?> document) {
+        final DumperOptions style = new DumperOptions();
+        style.setSplitLines(false);
+        style.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        style.setIndicatorIndent(2);
+        style.setIndentWithIndicator(true);
+        return new Yaml(style).dump(withoutEmpty(document));
+    }
+
+    private static Map<Object, Object> withoutEmpty(final Map<?, ?> map) {
+        final Map<Object, Object> kept = new LinkedHashMap<>();
+        map.forEach((key, value) -> {
+            if (value instanceof Map<?, ?> nested) {
+                kept.put(key, withoutEmpty(nested));
+            } else if (value != null && !List.of("", false, List.of()).contains(value)) {
+                // A copy, because SnakeYAML writes an alias for an object that occurs twice.
+                kept.put(key, value instanceof List<?> list ? new ArrayList<>(list) : value);
+            }
+        });
+        return kept;
+    }
+
+    List<Variant> variants() {
+        return variants;
+    }
+
+    List<String> jmh() {
+        return jmh;
+    }
+
+    /** Returns {@code FILE:LINE: } for a key, or an empty string if this file does not set it. */
+    String locate(final String key) {
+        final int dot = key.lastIndexOf('.');
+        return Stream.of(key, key.substring(dot + 1), key.substring(0, Math.max(0, dot)))
+                .filter(lines::containsKey)
+                .findFirst()
+                .map(found -> path + ":" + lines.get(found) + ": ")
+                .orElse("");
+    }
+
+    private Node parse() {
+        try (Reader reader = Files.newBufferedReader(path)) {
+            final Node root = new Yaml(new SafeConstructor(new LoaderOptions())).compose(reader);
+            if (root == null) {
+                throw TransportException.badRequest(path + " is empty: see docs/experiments.md for examples");
+            }
+            return root;
+        } catch (final MarkedYAMLException e) {
+            throw TransportException.badRequest(
+                    path + ":" + (e.getProblemMark().getLine() + 1) + ": invalid YAML: " + e.getProblem()
+                            + "; quote values that contain ? # : or ,",
+                    e);
+        } catch (final IOException | YAMLException e) {
+            final String reason;
+            if (Files.isDirectory(path) || path.toString().endsWith(".zip")) {
+                reason = "is a run: to repeat it, name the " + RunFolder.EXPERIMENT + " inside it";
+            } else {
+                reason = Files.exists(path)
+                        ? "cannot be read as UTF-8 text: " + e.getMessage()
+                        : "does not exist; JMH's options follow '--'";
+            }
+            throw TransportException.badRequest("the experiment file " + path + ' ' + reason, e);
+        }
+    }
+
+    /** Returns the entries of a mapping, and records their lines. Any key is allowed if no known ones are given. */
+    private Map<String, Node> entries(final Node node, final String prefix, final List<String> known) {
+        if (!(node instanceof MappingNode mapping)) {
+            throw error(
+                    node, "expected " + (known.isEmpty() ? "'NAME: {...}' for each variant" : "'KEY: VALUE' pairs"));
+        }
+        final Map<String, Node> entries = new LinkedHashMap<>();
+        for (final NodeTuple entry : mapping.getValue()) {
+            final String key = text("a key", entry.getKeyNode());
+            if (!known.isEmpty() && !known.contains(key)) {
+                throw error(entry.getKeyNode(), "unknown key '" + key + "'." + hint(key, known));
+            }
+            if (entries.put(key, entry.getValueNode()) != null) {
+                throw error(entry.getKeyNode(), "duplicate key '" + key + "'");
+            }
+            lines.put(prefix + key, line(entry.getKeyNode()));
+        }
+        return entries;
+    }
+
+    private static String hint(final String key, final List<String> known) {
+        if (INVOCATION.contains(camelCase(key))) {
+            return " Give it on the command line.";
+        }
+        final String suggestion = CommandErrors.suggestion(SYNONYMS.getOrDefault(key, camelCase(key)), known);
+        return suggestion.isEmpty() ? " The keys are " + String.join(", ", known) + '.' : suggestion;
+    }
+
+    private void addVariant(final String name, final Node node) {
+        if (!VARIANT_NAME.matcher(name).matches()) {
+            throw error(node, "the variant name '" + name + "' must be at most 32 letters, digits, '.', '_' or '-'");
+        }
+        final Map<String, Node> fields =
+                node.getTag().equals(Tag.NULL) ? Map.of() : entries(node, VARIANTS + '.' + name + '.', VARIANT_KEYS);
+        final Function<String, String> single = key -> Optional.ofNullable(fields.get(key))
+                .map(value -> located(key, text(key, value)))
+                .orElse("");
+        final BiFunction<String, String, List<String>> list = (key, separator) -> Optional.ofNullable(fields.get(key))
+                .map(value -> texts(key, value, separator))
+                .orElse(List.of());
+        variants.add(new Variant(
+                name,
+                single.apply("transport"),
+                single.apply("build"),
+                list.apply("plugin", ""),
+                single.apply("java"),
+                list.apply("jvmArgs", BETWEEN_JVM_OPTIONS)));
+    }
+
+    private Object value(final String key, final Node node, final OptionSpec option) {
+        final Class<?> type = option.auxiliaryTypes()[0];
+        return option.isMultiValue()
+                ? texts(key, node, option.splitRegex()).stream()
+                        .map(text -> convert(key, node, text, type))
+                        .collect(Collectors.toCollection(ArrayList::new))
+                : convert(key, node, located(key, text(key, node)), type);
+    }
+
+    private Object convert(final String key, final Node node, final String text, final Class<?> type) {
+        try {
+            if (type == Integer.class) {
+                return Integer.valueOf(text);
+            }
+            if (type == Long.class) {
+                return Long.valueOf(text);
+            }
+        } catch (final NumberFormatException e) {
+            throw error(node, key + " takes whole numbers, not '" + text + "'");
+        }
+        if (type == String.class) {
+            return text;
+        }
+        final List<?> choices = type.isEnum() ? List.of(type.getEnumConstants()) : List.of(true, false);
+        return choices.stream()
+                .filter(choice -> choice.toString().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> error(
+                        node,
+                        key + " takes one of " + choices.toString().toLowerCase(Locale.ROOT) + ", not '" + text + "'"));
+    }
+
+    private List<String> texts(final String key, final Node node, final String separator) {
+        return (node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node))
+                .stream()
+                        .map(element -> text(key, element))
+                        .flatMap(text -> separator.isEmpty() ? Stream.of(text) : Stream.of(text.split(separator, -1)))
+                        .map(text -> located(key, text.strip()))
+                        .toList();
+    }
+
+    private String text(final String key, final Node node) {
+        if (node instanceof ScalarNode scalar && !scalar.getValue().isBlank()) {
+            if (scalar.getValue().indexOf(0) >= 0) {
+                throw error(node, key + " contains a NUL character");
+            }
+            return scalar.getValue();
+        }
+        throw error(node, node instanceof ScalarNode ? key + " has no value" : key + " takes a plain value here");
+    }
+
+    /** Resolves a path against the directory of the file. Returns other values unchanged. */
+    private String located(final String key, final String value) {
+        final Path resolved = value.startsWith("~/")
+                ? Path.of(System.getProperty("user.home"), value.substring(2))
+                : path.toAbsolutePath().resolveSibling(value).normalize();
+        final boolean isPath = switch (key) {
+            case "plugin", "serverManifest" -> true;
+            case "java" -> !JdkLocator.isVersion(value);
+            case "build", "against" -> value.endsWith(".jar") || Files.exists(resolved);
+            default -> false;
+        };
+        return isPath ? resolved.toString() : value;
+    }
+
+    private TransportException error(final Node node, final String message) {
+        return TransportException.badRequest(path + ":" + line(node) + ": " + message);
+    }
+
+    private static int line(final Node node) {
+        return node.getStartMark().getLine() + 1;
+    }
+
+    private static String camelCase(final String name) {
+        return Pattern.compile("[-_](\\w)")
+                .matcher(name)
+                .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,149 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.Layer;
+import io.fizeau.results.cli.ExitStatus;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** What transports and layers there are, on one screen. */
+@Command(
+        name = "list",
+        description = "Lists the transports and layers, their guarantees, and whether they can run here.",
+        mixinStandardHelpOptions = true)
+final class ListCommand implements Callable<Integer> {
+    private static final int MODEL_BYTES = 1 << 20;
+
+    private final PrintStream out;
+
+    @Mixin
+    private PluginOption options = new PluginOption();
+
+    @picocli.CommandLine.Option(
+            names = {"-v", "--options"},
+            description = "show the options of each, with defaults and limits")
+    private boolean showOptions;
+
+    ListCommand(final LaunchSettings settings) {
+        this.out = settings.terminal().out();
+    }
+
+    @Override
+    public Integer call() {
+        final Transports registry = options.transports();
+        final List<ConfiguredTransport> all = new ArrayList<>();
+        registry.transports().keySet().forEach(name -> all.add(registry.resolve(name)));
+        final Set<Guarantee> shared = shared(all);
+        out.println(all.isEmpty() ? "No transports are installed." : "Transports");
+        for (final ConfiguredTransport transport : all) {
+            print(transport, shared);
+        }
+        if (!shared.isEmpty()) {
+            out.println("  all of them guarantee: " + labels(shared, Set.of()));
+        }
+        if (!registry.layers().isEmpty()) {
+            out.println(
+                    "Layers (tcp-nio+" + registry.layers().keySet().iterator().next() + ")");
+            registry.layers().values().forEach(this::print);
+        }
+        if (showOptions) {
+            out.println("Options of every transport");
+            CommonOptions.all().forEach(this::print);
+        } else {
+            out.println("Options, as in tcp-nio?sends=gathered, are shown by: fizeau list --options");
+        }
+        return ExitStatus.OK;
+    }
+
+    private void print(final ConfiguredTransport transport, final Set<Guarantee> shared) {
+        final String own = labels(transport.guarantees().all(), shared);
+        print(
+                transport.spec().text(),
+                transport.transport().description(),
+                transport.availability(),
+                "; up to " + size(transport.guarantees().maxMessageBytes()) + (own.isEmpty() ? "" : "; " + own),
+                transport.transport().options());
+    }
+
+    private void print(final Layer layer) {
+        final Settings settings = Settings.of(layer.name(), layer.options(), Map.of());
+        print(layer.name(), layer.description(), layer.availability(settings), added(layer, settings), layer.options());
+    }
+
+    private void print(
+            final String name,
+            final String description,
+            final Availability availability,
+            final String guarantees,
+            final List<Option<?>> itsOptions) {
+        out.printf(Locale.ROOT, "  %-13s %s%n", name, description);
+        final String state = availability.isAvailable() ? "can run here" : "CANNOT RUN HERE: " + availability.reason();
+        out.printf(Locale.ROOT, "  %-13s %s%s%n", "", state, guarantees);
+        if (showOptions) {
+            itsOptions.forEach(this::print);
+        }
+    }
+
+    /** Describes the guarantees and the overhead that a layer adds to a typical reliable transport. */
+    private static String added(final Layer layer, final Settings settings) {
+        final Guarantees below = Guarantees.connected(
+                MODEL_BYTES,
+                1,
+                Guarantee.RELIABLE,
+                Guarantee.ORDERED,
+                Guarantee.KEEPS_BOUNDARIES,
+                Guarantee.DUPLEX,
+                Guarantee.FLOW_CONTROLLED);
+        final Guarantees with = layer.guarantees(settings, below);
+        final String added = labels(with.all(), below.all());
+        final int longer = MODEL_BYTES - with.maxMessageBytes();
+        return (added.isEmpty() ? "" : "; adds " + added)
+                + (longer == 0 ? "" : "; makes a message up to " + longer + " B longer");
+    }
+
+    private void print(final Option<?> option) {
+        final String value = option.defaultText().isEmpty() ? "(not set)" : option.defaultText();
+        out.printf(Locale.ROOT, "      %s=%s  %s [%s]%n", option.name(), value, option.description(), option.allowed());
+    }
+
+    private static Set<Guarantee> shared(final Collection<ConfiguredTransport> all) {
+        final EnumSet<Guarantee> shared =
+                all.size() < 2 ? EnumSet.noneOf(Guarantee.class) : EnumSet.allOf(Guarantee.class);
+        all.forEach(transport -> shared.retainAll(transport.guarantees().all()));
+        return shared;
+    }
+
+    private static String labels(final Set<Guarantee> guarantees, final Set<Guarantee> without) {
+        return guarantees.stream()
+                .filter(guarantee -> !without.contains(guarantee))
+                .map(Guarantee::label)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String size(final int bytes) {
+        if (bytes < 1 << 10) {
+            return bytes + " B";
+        }
+        return bytes < 1 << 20
+                ? String.format(Locale.ROOT, "%.4g KiB", bytes / 1024.0)
+                : String.format(Locale.ROOT, "%.4g MiB", bytes / 1048576.0);
+    }
+}

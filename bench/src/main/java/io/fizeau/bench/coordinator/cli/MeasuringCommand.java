@@ -1,0 +1,270 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.hosts.HostsRequest;
+import io.fizeau.bench.coordinator.hosts.HostsRun;
+import io.fizeau.bench.coordinator.hosts.SlurmJob;
+import io.fizeau.bench.coordinator.plan.Experiment;
+import io.fizeau.bench.coordinator.plan.ExperimentException;
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runner.Interruption;
+import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.transports.link.Lifeline;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * The steps that {@code run} and {@code sweep} share: read the experiment, validate and plan it, and then print the plan, submit
+ * it to Slurm, send it to other hosts, or measure it here. Nothing starts before the validation is complete.
+ */
+abstract class MeasuringCommand implements Callable<Integer> {
+    /** The transport with which a plug-in is compared by default. */
+    static final String DEFAULT_TRANSPORT = "tcp-nio";
+
+    /** The keys that select other hosts, which the process on those hosts must not act on again. */
+    private static final List<String> DISPATCH_KEYS = List.of("hosts", "via", "slurm", "nodes", "sbatch");
+
+    final LaunchSettings settings;
+
+    @Mixin
+    final ExperimentOptions options = new ExperimentOptions();
+
+    @Parameters(
+            paramLabel = "[FILE] [-- JMH]",
+            hideParamSyntax = true,
+            description = "an experiment file in YAML, whose keys are these options in camel case and 'variants';"
+                    + " after '--', options for JMH, such as -r 2s -p connections=4")
+    private List<String> positional = new ArrayList<>();
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    private final List<String> jmh = new ArrayList<>();
+
+    MeasuringCommand(final LaunchSettings settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * Returns the experiment. Writes each default that depends on other options into its option, so that it is stored.
+     *
+     * @param jmhArguments the user's options for JMH.
+     */
+    abstract Experiment experiment(VariantSet variants, List<String> jmhArguments);
+
+    /** Validates this command's own options against the plan, and returns the measurement. */
+    abstract Measurement measurement(PreparedRun run);
+
+    /** A validated measurement. */
+    interface Measurement {
+        /** Returns the size and the estimated duration in one line, followed by what else the command does. */
+        List<String> description();
+
+        /** Returns whether the results compare the variants with a baseline. */
+        boolean hasBaseline();
+
+        /** Measures while no other JMH runs, and returns the exit status. */
+        int measure(RunLink link, Interruption interruption);
+    }
+
+    /** Returns the options for JMH, as the user gave them. */
+    final List<String> jmhArguments() {
+        return jmh;
+    }
+
+    @Override
+    public final Integer call() {
+        final List<String> arguments = spec.commandLine().getParseResult().expandedArgs();
+        final int jmhCount = arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
+        final List<String> files = positional.subList(0, positional.size() - jmhCount);
+        if (files.size() > 1) {
+            throw TransportException.badRequest("unexpected argument '" + files.get(1)
+                    + "': give one experiment file, separate values with commas, and put JMH's options after '--'");
+        }
+        final Optional<ExperimentFile> file =
+                files.stream().findFirst().map(name -> ExperimentFile.read(Path.of(name), spec));
+        file.ifPresent(found -> jmh.addAll(found.jmh()));
+        jmh.addAll(positional.subList(files.size(), positional.size()));
+        try {
+            return execute(file.map(ExperimentFile::variants).orElse(List.of()));
+        } catch (final ExperimentException e) {
+            throw TransportException.badRequest(
+                    file.map(found -> found.locate(e.key())).orElse("") + e.getMessage(), e);
+        }
+    }
+
+    private int execute(final List<Variant> declared) {
+        options.label = options.label.isEmpty() ? spec.name() : options.label;
+        options.seed = Objects.requireNonNullElseGet(options.seed, System::currentTimeMillis);
+        options.check();
+        final VariantSet variants = variants(declared);
+        if (!variants.missingClassPath().isEmpty()) {
+            return Relaunch.withClassPath(variants.missingClassPath(), settings.commandLine());
+        }
+        if (options.hasLifeline) {
+            Lifeline.hold();
+        }
+        final PreparedRun run =
+                new PreparedRun(settings, options, variants, experiment(variants, jmh), () -> stored(variants));
+        final Measurement measurement = measurement(run);
+        if (options.isDryRun || options.slurmParts != null) {
+            run.introduce(measurement);
+        }
+        if (options.isDryRun) {
+            run.printDetails();
+            if (options.slurmParts != null) {
+                settings.terminal().out().print(slurmJob().script());
+            }
+            return ExitStatus.OK;
+        }
+        if (variants.hasRevisions()) {
+            // The build would disturb another measurement.
+            options.lock.holding(settings.terminal(), () -> {
+                variants.buildRevisions();
+                return variants;
+            });
+        }
+        if (options.slurmParts != null) {
+            slurmJob()
+                    .submit(
+                            run.redactedExperiment(),
+                            dispatched(variants.keys()),
+                            settings.terminal().out());
+            return ExitStatus.OK;
+        }
+        return options.isRemote() ? runOnHosts(run, variants) : run.measure(measurement);
+    }
+
+    private VariantSet variants(final List<Variant> declared) {
+        if (!declared.isEmpty() && !options.against.isEmpty()) {
+            throw new ExperimentException(
+                    "against", "--against cannot be combined with variants: set 'build' or 'plugin' in one");
+        }
+        final Variant ofJmh = ExperimentException.at(ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
+                .jvm();
+        if (!ofJmh.java().isEmpty() && !options.java.isEmpty()) {
+            throw new ExperimentException("java", "--java cannot be combined with JMH's -jvm: both select the JDK");
+        }
+        final Variant shared =
+                ofJmh.inheriting(new Variant("", "", "", options.plugins, options.java, options.jvmArgs));
+        final List<String> remaining = JmhArguments.withoutJvmOptions(jmh);
+        jmh.clear();
+        jmh.addAll(remaining);
+        return new VariantSet(
+                settings,
+                shared,
+                options.against.isEmpty() ? declared : VariantSet.against(options.against, options.plugins));
+    }
+
+    /** Returns an experiment with the shared options. A plug-in's transports are the default if there are any. */
+    final Experiment experiment(
+            final VariantSet variants,
+            final Profile profile,
+            final List<String> suites,
+            final List<String> rates,
+            final int rounds,
+            final String baseline,
+            final boolean isSliced,
+            final List<String> jmhArguments) {
+        final List<Variant> all = variants.all();
+        final List<String> plugged = variants.pluginTransports();
+        if (options.transports.isEmpty() && all.get(0).transport().isEmpty() && !plugged.isEmpty()) {
+            options.transports = new ArrayList<>(plugged);
+            if (!all.get(0).isNamed()) {
+                options.transports.add(0, DEFAULT_TRANSPORT);
+            }
+        }
+        return new Experiment(
+                profile,
+                suites,
+                options.transports,
+                all,
+                baseline,
+                options.sizes,
+                rates,
+                options.impair,
+                rounds,
+                Objects.requireNonNull(options.seed),
+                options.serverPlace(),
+                isSliced,
+                options.link,
+                options.isRemote(),
+                ExperimentException.at(ExperimentFile.JMH, () -> JmhArguments.parse(jmhArguments)));
+    }
+
+    private int runOnHosts(final PreparedRun run, final VariantSet variants) {
+        final HostsRequest request = new HostsRequest(
+                options.hosts.names(),
+                options.hosts.isBySlurm(),
+                variants.files(),
+                variants.jvms(),
+                run.serverTransports(),
+                run.out());
+        return HostsRun.run(request, settings, run.redactedExperiment(), host -> {
+            final List<String> command = new ArrayList<>(List.of(spec.name()));
+            command.addAll(options.lock.arguments());
+            command.add(
+                    host.write("client.yaml", dispatched(variants.keys(host))).toString());
+            return command;
+        });
+    }
+
+    private SlurmJob slurmJob() {
+        return new SlurmJob(
+                spec.name(),
+                options.label,
+                Objects.requireNonNull(options.slurmParts),
+                options.nodeCount(),
+                options.sbatch,
+                Objects.requireNonNull(options.seed),
+                Objects.requireNonNullElse(options.out, settings.runs())
+                        .toAbsolutePath()
+                        .resolve(RunFolder.name(Instant.now(), options.label)),
+                settings.home());
+    }
+
+    private String stored(final VariantSet variants) {
+        return "# Repeat this run with: fizeau " + spec.name() + ' ' + RunFolder.EXPERIMENT + '\n'
+                + ExperimentFile.write(document(variants.keys()));
+    }
+
+    /** Returns the experiment for the process that measures on other hosts. */
+    private String dispatched(final Map<String, Object> variantKeys) {
+        final Map<String, Object> document = document(variantKeys);
+        DISPATCH_KEYS.forEach(document::remove);
+        return ExperimentFile.write(document);
+    }
+
+    private Map<String, Object> document(final Map<String, Object> variantKeys) {
+        final Map<String, Object> document = new LinkedHashMap<>();
+        ExperimentFile.keys(spec).forEach((key, option) -> {
+            final Object value = option.getValue();
+            document.put(key, value instanceof Profile profile ? profile.label() : value);
+        });
+        document.remove("against");
+        if (!options.serverManifest.isEmpty()) {
+            document.put(
+                    "serverManifest",
+                    Path.of(options.serverManifest).toAbsolutePath().toString());
+        }
+        document.put(ExperimentFile.JMH, jmh);
+        document.putAll(variantKeys);
+        return document;
+    }
+}

@@ -1,0 +1,460 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.Keys;
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.settings.LaunchSettings.UserIdentity;
+import io.fizeau.bench.coordinator.doctor.Examination;
+import io.fizeau.bench.coordinator.link.LinkDemand;
+import io.fizeau.bench.coordinator.link.LinkedRun;
+import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
+import io.fizeau.bench.coordinator.plan.Experiment;
+import io.fizeau.bench.coordinator.plan.ExperimentException;
+import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.RunPlanner;
+import io.fizeau.bench.coordinator.plan.ServerPlace;
+import io.fizeau.bench.coordinator.plan.Slicing;
+import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.coordinator.progress.Progress;
+import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runfolder.Manifest;
+import io.fizeau.bench.coordinator.runfolder.Manifest.FarManifest;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunReports;
+import io.fizeau.bench.coordinator.runner.Deployment;
+import io.fizeau.bench.coordinator.runner.ForkJvm;
+import io.fizeau.bench.coordinator.runner.ForkLaunch;
+import io.fizeau.bench.coordinator.runner.Interruption;
+import io.fizeau.bench.coordinator.runner.Rounds.RunOutcome;
+import io.fizeau.bench.coordinator.runner.RunFacts;
+import io.fizeau.bench.coordinator.runner.RunFacts.Probes;
+import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.bench.fork.fixture.ManyParams;
+import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.suite.SimulatedServersParams;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostManifest;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.results.compare.ComparisonOptions;
+import io.fizeau.results.document.ControlCharacters;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Document.Fact;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import io.fizeau.transports.link.Link;
+import io.fizeau.transports.link.LinkControl;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.namespace.Namespace;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** An experiment that is validated and planned, and has not started. Not thread-safe. */
+final class PreparedRun {
+    private static final long MAX_SECONDS_SHOWN = 120;
+
+    private final LaunchSettings settings;
+    private final ExperimentOptions options;
+    private final VariantSet variants;
+    private final Experiment experiment;
+    private final Supplier<String> resolvedYaml;
+    private final RunPlanner planner;
+    private final RunPlan plan;
+    private final LinkDemand demand;
+    private final Optional<LinkKind> link;
+    private final String serverManifest;
+    private final BuildFacts build;
+    private final Map<String, Deployment> deployments = new LinkedHashMap<>();
+
+    /**
+     * Plans an experiment, and checks that this host can measure it unless other hosts will.
+     *
+     * @throws ExperimentException or {@link TransportException} if it cannot be measured.
+     */
+    PreparedRun(
+            final LaunchSettings settings,
+            final ExperimentOptions options,
+            final VariantSet variants,
+            final Experiment experiment,
+            final Supplier<String> resolvedYaml) {
+        this.settings = settings;
+        this.options = options;
+        this.variants = variants;
+        this.experiment = experiment;
+        this.resolvedYaml = resolvedYaml;
+        this.planner = new RunPlanner(BenchmarkCatalog.installed(), variants::registry);
+        this.plan = planner.plan(experiment);
+        variants.checkUse(plan);
+        this.demand = new LinkDemand(plan.rows());
+        this.link = experiment.usesHosts()
+                ? Optional.empty()
+                : ExperimentException.at(options.link.isEmpty() ? "impair" : "link", () -> demand.choose(options.link));
+        this.serverManifest = options.serverManifest.isEmpty()
+                ? ""
+                : ExperimentException.at("serverManifest", () -> FarManifest.read(Path.of(options.serverManifest)));
+        this.build = BuildFacts.read(settings.home());
+        RunFolder.check(out());
+        for (final Variant variant : plan.variants()) {
+            final Transports registry = variants.registry(variant);
+            plan.rows(variant)
+                    .forEach(row -> ExperimentException.check(ExperimentFile.JMH, () -> checkParams(row, registry)));
+        }
+        if (!experiment.isRemote()) {
+            ExperimentException.check(ExperimentFile.JMH, () -> ForkJvm.checkProfilers(experiment.jmh()));
+            deploy();
+        }
+    }
+
+    private void checkParams(final Row row, final Transports registry) {
+        final Map<String, String> params = new HashMap<>(row.params());
+        if (experiment.isRemote()) {
+            // The client's host checks the CPUs and the limits on open files.
+            params.keySet().removeAll(Set.of("clientCpu", "serverCpu"));
+        } else {
+            ManyParams.check(params);
+        }
+        OpenLoopTrial.check(params, registry);
+        TrialSettings.check(params);
+        SimulatedServersParams.check(params);
+    }
+
+    /** Skips the variants whose revision is not built yet. */
+    private void deploy() {
+        for (final Variant variant : plan.variants()) {
+            if (!deployments.containsKey(variant.name())) {
+                variants.deploy(variant, plan, build).ifPresent(found -> deployments.put(variant.name(), found));
+            }
+        }
+    }
+
+    Experiment experiment() {
+        return experiment;
+    }
+
+    RunPlan plan() {
+        return plan;
+    }
+
+    /** Returns the parent of the run folder. */
+    Path out() {
+        return Objects.requireNonNullElse(options.out, settings.runs());
+    }
+
+    /** Returns how the forks of each variant start, by its name. */
+    Map<String, ForkLaunch> launches() {
+        final Map<String, ForkLaunch> launches = new HashMap<>();
+        deployments.forEach((name, deployment) -> launches.put(name, deployment.launch()));
+        return launches;
+    }
+
+    /** Returns the transports that the client's host may plan. It can replace an unavailable default with a skipped one. */
+    List<TransportSpec> serverTransports() {
+        final Stream<String> skipped =
+                experiment.transports().isEmpty() ? plan.skipped().keySet().stream() : Stream.empty();
+        return Stream.concat(
+                        plan.transports().stream().map(ConfiguredTransport::spec), skipped.map(TransportSpec::parse))
+                .distinct()
+                .toList();
+    }
+
+    /** Opens the link and measures, in a child process if the link needs a network namespace. Returns the exit status. */
+    int measure(final MeasuringCommand.Measurement measurement) {
+        deploy();
+        for (final Variant variant : plan.variants()) {
+            final Transports registry = variants.registry(variant);
+            plan.transports()
+                    .forEach(transport -> Keys.prepare(
+                            registry, transport, settings.terminal().out()));
+        }
+        if (link.isPresent() && link.get().needsNamespace() && !Namespace.isInside()) {
+            final List<String> arguments = new ArrayList<>(settings.commandLine());
+            if (options.link.isEmpty()) {
+                arguments.addAll(1, List.of("--link", link.get().name()));
+            }
+            return Relaunch.inNamespace(arguments);
+        }
+        return options.lock.holding(settings.terminal(), () -> {
+            try (Interruption interruption = new Interruption();
+                    RunLink open = link.map(this::open).orElseGet(this::network)) {
+                introduce(measurement);
+                settings.terminal().out().println(Examination.expectation());
+                return measurement.measure(open, interruption);
+            }
+        });
+    }
+
+    private RunLink open(final LinkKind kind) {
+        final Link opened = kind.open();
+        try {
+            return new LinkedRun(demand, kind, opened, error -> System.err.println("fizeau: link error: " + error));
+        } catch (final RuntimeException | Error e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    private RunLink network() {
+        return options.network == null
+                ? RunLink.NONE
+                : new RunLink.NoLink(List.of("-D" + LinkControl.PROPERTY + '=' + options.network));
+    }
+
+    /** Prints a measurement's description, the variants, and everything that the plan omits. */
+    void introduce(final MeasuringCommand.Measurement measurement) {
+        final boolean hasBaseline = measurement.hasBaseline();
+        final PrintStream out = settings.terminal().out();
+        measurement.description().forEach(out::println);
+        final String baseline =
+                plan.baseline().isEmpty() ? plan.variants().get(0).name() : plan.baseline();
+        for (final Variant variant : plan.variants()) {
+            final String name = variant.isNamed()
+                    ? "Variant " + variant.name()
+                            + (hasBaseline && variant.name().equals(baseline) ? " (baseline)" : "")
+                    : "Client and server";
+            if (!variant.equals(Variant.DEFAULT)) {
+                out.println(name + ": " + describe(variant));
+            }
+        }
+        final long distinct =
+                plan.variants().stream().map(PreparedRun::describe).distinct().count();
+        if (distinct < plan.variants().size()) {
+            out.println("Note: identical variants make an A/A test, in which every difference is noise.");
+        }
+        if (!experiment.hasVariants() && !baseline.isEmpty()) {
+            out.println("Baseline: " + baseline);
+        }
+        Fact.byReason("Not measured", plan.skipped().entrySet().stream())
+                .forEach(fact -> out.println(fact.name() + ": " + fact.text()));
+        planner.partialOptions(experiment).forEach(line -> out.println("Note: " + line));
+        deployments
+                .values()
+                .forEach(deployment -> deployment.warnings().forEach(line -> out.println("Warning: " + line)));
+    }
+
+    private static String describe(final Variant variant) {
+        return Document.joined(
+                ", ",
+                variant.transport(),
+                variant.build().isEmpty() ? "this build" : "build " + variant.build(),
+                variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
+                variant.java(),
+                String.join(" ", variant.jvmArgs()));
+    }
+
+    /** Prints the rest of the plan for {@code --dry-run}. */
+    void printDetails() {
+        final PrintStream out = settings.terminal().out();
+        final String hosts = options.slurmParts != null
+                ? options.slurmParts + " Slurm parts of " + options.nodeCount() + " nodes"
+                : String.join(", ", options.hosts.names()) + (options.hosts.isBySlurm() ? " by srun" : " by ssh");
+        out.println("Server: "
+                + (experiment.isRemote()
+                        ? "a process; hosts: " + hosts
+                        : experiment.server().text())
+                + (serverManifest.isEmpty()
+                        ? ""
+                        : " on " + ControlCharacters.escaped(FarManifest.hostName(serverManifest))));
+        link.ifPresent(kind -> out.println("Link emulator: " + kind.name()));
+        deployments.forEach((name, deployment) -> {
+            final String benchmark = plan.rows(deployment.variant()).get(0).benchmark();
+            final List<String> chosen = deployment.launch().jvmArgs(benchmark).stream()
+                    .filter(option -> !option.startsWith("--") && !option.startsWith("-XX:CompileCommand="))
+                    .toList();
+            out.println(Document.joined(" ", "JVM", name) + ": "
+                    + deployment.launch().java(benchmark) + ' ' + String.join(" ", chosen));
+        });
+        out.println("Conformance tests: "
+                + (options.skipsTck ? "skipped" : "once for each transport and build; not in the estimate"));
+        out.println(
+                "Run folder: " + out().resolve("TIME-" + options.label) + (options.isRedacting ? ", redacted" : ""));
+        plan.rows().stream()
+                .map(row -> "Each fork of " + Suites.plannedAs(row.benchmark()).label() + ": "
+                        + Optional.ofNullable(plan.slices().sliced().get(row))
+                                .map(Slicing::describe)
+                                .orElseGet(() -> experiment
+                                        .jmh()
+                                        .describe(experiment.profile(), Suites.plannedAs(row.benchmark()))))
+                .distinct()
+                .forEach(out::println);
+        out.println("Rows:");
+        for (final Row row : plan.rows()) {
+            out.println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
+        }
+    }
+
+    /** Returns a rounded duration in seconds or minutes. */
+    static String rounded(final Duration time) {
+        final long seconds = time.toSeconds();
+        return seconds < MAX_SECONDS_SHOWN ? seconds + " s" : (seconds + 30) / 60 + " min";
+    }
+
+    /**
+     * Collects the manifest's metadata. Runs the TCK where needed, and the probes of the machine.
+     *
+     * @param profile the manifest's name for the kind of run.
+     */
+    RunFacts metadata(final String profile, final Progress progress, final Interruption interruption) {
+        final Instant startedAt = Instant.now();
+        final List<Manifest.VariantEntry> entries = new ArrayList<>();
+        final Map<String, Manifest.TransportEntry> transports = new LinkedHashMap<>();
+        for (final Variant variant : plan.variants()) {
+            final Deployment deployment = Objects.requireNonNull(deployments.get(variant.name()));
+            final List<Manifest.TransportEntry> own =
+                    deployment.transports(settings.cache().resolve("kit"), options.skipsTck, progress, interruption);
+            own.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
+            entries.add(new Manifest.VariantEntry(
+                    variant.name(),
+                    variant.transport().isEmpty()
+                            ? ""
+                            : TransportSpec.parse(variant.transport()).text(),
+                    variant.build(),
+                    variant.plugins(),
+                    variant.java(),
+                    variant.jvmArgs(),
+                    deployment.build(),
+                    Map.of(),
+                    Map.of(),
+                    own));
+        }
+        progress.onStep("probing the clock and the machine");
+        final Probes probes = new Probes(experiment.server().hosts());
+        probes.runBefore();
+        return new RunFacts(
+                options.label,
+                startedAt,
+                profile,
+                isLoopback() ? "LOOPBACK" : "NETWORK",
+                demand.over(link),
+                options.network == null
+                        ? settings.commandLine()
+                        : List.of(settings.commandLine().get(0), RunFolder.EXPERIMENT),
+                entries.get(0).build(),
+                HostManifest.read(),
+                List.copyOf(transports.values()),
+                probes,
+                experiment.hasVariants() ? entries : List.of());
+    }
+
+    /** Two names for one host are no network. */
+    private boolean isLoopback() {
+        final List<String> hosts = experiment.server().hosts();
+        return hosts.isEmpty()
+                ? experiment.server().isOnThisHost()
+                : FarManifest.fact(hosts.get(0), "/address").equals(FarManifest.fact(hosts.get(1), "/address"));
+    }
+
+    /** Creates the run folder, with the resolved experiment in it. */
+    RunFolder createFolder(final RunFacts metadata) {
+        final RunFolder folder = RunFolder.create(out(), metadata.startedAt(), options.label, redaction());
+        try {
+            folder.writeExperiment(options.origin == null ? resolvedYaml.get() : Files.readString(options.origin));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read " + options.origin + ": " + e.getMessage(), e);
+        }
+        if (!serverManifest.isEmpty()) {
+            folder.writeFarManifest(serverManifest);
+        }
+        return folder;
+    }
+
+    /** Returns the resolved experiment as a run folder stores it. */
+    String redactedExperiment() {
+        return redaction().text(resolvedYaml.get());
+    }
+
+    private Redaction redaction() {
+        if (!options.isRedacting) {
+            return Redaction.NONE;
+        }
+        final List<String> names = new ArrayList<>(List.of(
+                HostManifest.read().getOrDefault("hostName", ""),
+                HostFiles.ofThisHost().text("/proc/sys/kernel/hostname")));
+        options.hosts.names().forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
+        return redaction(names, experiment.server(), serverManifest, UserIdentity.read());
+    }
+
+    /**
+     * Returns the redaction of all hosts and accounts of a run.
+     *
+     * @param serverManifest the manifest of a server that the user started; empty if there is none.
+     */
+    static Redaction redaction(
+            final List<String> hostNames,
+            final ServerPlace server,
+            final String serverManifest,
+            final UserIdentity user) {
+        final List<String> names = new ArrayList<>(hostNames);
+        names.addAll(server.hostNames());
+        final List<UserIdentity> users = new ArrayList<>(List.of(user));
+        Stream.concat(server.hosts().stream(), Stream.of(serverManifest))
+                .filter(manifest -> !manifest.isEmpty())
+                .forEach(manifest -> {
+                    names.addAll(FarManifest.namesAndAddresses(manifest));
+                    users.add(FarManifest.user(manifest));
+                });
+        // Each name also occurs without its domain; an IP address has none.
+        names.addAll(names.stream()
+                .filter(name -> !name.matches("[0-9.]*") && name.indexOf(':') < 0)
+                .map(name -> name.split("\\.", 2)[0])
+                .toList());
+        return Redaction.of(names.stream().filter(HostFiles::isKnown).toList(), users.toArray(UserIdentity[]::new));
+    }
+
+    /**
+     * Prints the results, writes the report, and returns the exit status.
+     *
+     * @param verdict returns the exit status for the results of a complete run without failed forks.
+     */
+    int conclude(
+            final Path folder,
+            final RunOutcome outcome,
+            final ComparisonOptions comparison,
+            final ToIntFunction<RunResults> verdict) {
+        final PrintStream out = settings.terminal().out();
+        Optional<RunResults> results = Optional.empty();
+        try {
+            final RunResults read = RunResults.read(folder, comparison);
+            out.println(read.firstScreen());
+            results = Optional.of(read);
+        } catch (final ResultsException e) {
+            out.println(e.getMessage());
+        }
+        out.println(outcome.notice() + "Run folder: " + folder);
+        if (!outcome.isComplete()) {
+            return status(outcome);
+        }
+        results.ifPresent(found -> RunReports.write(found, out));
+        final int status = results.map(verdict::applyAsInt).orElse(ExitStatus.FAILED);
+        return status == ExitStatus.OK ? status(outcome) : status;
+    }
+
+    /** Returns the exit status of a run, regardless of its results. */
+    static int status(final RunOutcome outcome) {
+        if (!outcome.isComplete()) {
+            return outcome.unwritable().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.UNWRITABLE;
+        }
+        return outcome.failedForks() > 0 ? ExitStatus.FAILED : ExitStatus.OK;
+    }
+}

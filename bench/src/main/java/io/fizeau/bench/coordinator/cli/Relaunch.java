@@ -1,0 +1,71 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.coordinator.runner.Guardian;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.transports.link.namespace.Namespace;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs this command again in a child JVM on the same terminal, and returns its exit status. The child ends with this process. */
+final class Relaunch {
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(45);
+
+    private Relaunch() {}
+
+    /** Runs it in a new network namespace. */
+    static int inNamespace(final List<String> arguments) {
+        final Process child = Namespace.start(builder(BenchProperties.read().classPath(), arguments));
+        return await(child, () -> Namespace.end(child, EXIT_TIMEOUT));
+    }
+
+    /** Runs it with more class path entries, because JMH finds benchmarks only there. */
+    static int withClassPath(final List<Path> entries, final List<String> arguments) {
+        final String classPath =
+                BenchProperties.read().classPath() + File.pathSeparator + PluginLoader.text(List.of(entries));
+        try (Guardian guardian = new Guardian()) {
+            final Process child = builder(classPath, arguments).start();
+            guardian.guard(List.of(child.toHandle()));
+            return await(child, () -> {
+                child.destroy();
+                child.onExit()
+                        .completeOnTimeout(child, EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                        .join()
+                        .destroyForcibly();
+            });
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot start a JVM: " + e.getMessage(), e);
+        }
+    }
+
+    private static ProcessBuilder builder(final String classPath, final List<String> arguments) {
+        final List<String> command = new ArrayList<>();
+        command.add(BenchProperties.read().javaHome().resolve("bin/java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", classPath, FizeauCommand.class.getName()));
+        command.addAll(arguments);
+        return new ProcessBuilder(command).inheritIO();
+    }
+
+    private static int await(final Process child, final Runnable stop) {
+        final Thread hook = new Thread(stop, "fizeau-relaunch-stop");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            final int status = child.waitFor();
+            Runtime.getRuntime().removeShutdownHook(hook);
+            return status;
+        } catch (final InterruptedException e) {
+            throw TransportException.interrupted(e);
+        } catch (final IllegalStateException shuttingDown) {
+            return child.exitValue();
+        }
+    }
+}

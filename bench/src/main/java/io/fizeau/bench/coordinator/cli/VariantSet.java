@@ -1,0 +1,330 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.hosts.ClientFiles;
+import io.fizeau.bench.coordinator.hosts.HostsRequest;
+import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.ExperimentException;
+import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runner.Deployment;
+import io.fizeau.bench.coordinator.runner.ForkJvm;
+import io.fizeau.bench.coordinator.runner.ForkLaunch;
+import io.fizeau.bench.coordinator.runner.OtherBuild;
+import io.fizeau.bench.coordinator.runner.Revision;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Transport;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+
+/** The variants of an experiment, with their plug-ins, builds and JDKs located on this host. Not thread-safe. */
+final class VariantSet {
+    static final String SELF = "self";
+
+    private final LaunchSettings settings;
+    private final Variant shared;
+    private final List<Variant> declared;
+    private final Map<String, Plugin> plugins = new LinkedHashMap<>();
+    private final Map<String, Revision> revisions = new HashMap<>();
+    private final Map<String, OtherBuild> builds = new HashMap<>();
+
+    /**
+     * Locates everything, and installs the shared plug-ins in this process. Builds nothing.
+     *
+     * @param shared the settings of all variants.
+     * @param declared the named variants; empty if there are none.
+     * @throws ExperimentException if something is missing, out of date or cannot be loaded.
+     */
+    VariantSet(final LaunchSettings settings, final Variant shared, final List<Variant> declared) {
+        this.settings = settings;
+        this.shared = locate(shared);
+        this.declared = declared.stream().map(this::locate).toList();
+        all().forEach(variant -> ExperimentException.at(variant.key("plugin"), () -> registry(variant)));
+        Plugin.install(plugins(this.shared));
+        if (!shared.java().isEmpty()
+                && !declared.isEmpty()
+                && declared.stream().noneMatch(variant -> variant.java().isEmpty())) {
+            throw new ExperimentException("java", "--java has no effect: every variant sets its own");
+        }
+        for (final String option : shared.jvmArgs()) {
+            if (all().stream().noneMatch(variant -> variant.jvmArgs().contains(option))) {
+                throw new ExperimentException("jvmArgs", option + " has no effect: every variant replaces it");
+            }
+        }
+    }
+
+    /** Returns the variants {@code base} and {@code candidate} for the values of {@code --against}. */
+    static List<Variant> against(final List<String> others, final List<String> candidatePlugins) {
+        final List<String> builds = new ArrayList<>();
+        final List<String> plugins = new ArrayList<>();
+        for (final String other : others) {
+            final Path path = Path.of(other);
+            final boolean isPlugin = !other.equals(SELF) && Files.exists(path) && !Plugin.isFizeauBuild(path);
+            (isPlugin ? plugins : builds).add(other);
+        }
+        if (builds.size() > 1 || (builds.contains(SELF) && !plugins.isEmpty())) {
+            throw new ExperimentException(
+                    "against", "--against takes one baseline: compare more with 'variants' in an experiment file");
+        }
+        if (!plugins.isEmpty() && candidatePlugins.isEmpty()) {
+            throw new ExperimentException(
+                    "against",
+                    "--against " + plugins.get(0) + " is no benchmarks.jar; if it is a plug-in, name its other version"
+                            + " with --plugin");
+        }
+        final String build = builds.isEmpty() || builds.contains(SELF) ? "" : builds.get(0);
+        return List.of(new Variant("base", "", build, plugins, "", List.of()), Variant.named("candidate"));
+    }
+
+    private Variant locate(final Variant variant) {
+        final List<String> paths = new ArrayList<>();
+        for (final String name : variant.plugins()) {
+            final Plugin plugin = ExperimentException.at(variant.key("plugin"), () -> Plugin.find(name));
+            plugins.put(plugin.path(), plugin);
+            paths.add(plugin.path());
+        }
+        final boolean isJar = variant.build().endsWith(".jar") || Files.isRegularFile(Path.of(variant.build()));
+        final String build =
+                isJar ? Path.of(variant.build()).toAbsolutePath().normalize().toString() : variant.build();
+        ExperimentException.check(variant.key("build"), () -> {
+            if (isJar) {
+                builds.put(build, OtherBuild.ofJar(variant.build(), Path.of(build)));
+            } else if (!build.isEmpty()) {
+                revisions.put(
+                        build,
+                        Revision.find(build, settings.home(), settings.cache().resolve("against")));
+            }
+        });
+        final String java = ExperimentException.at(variant.key("java"), () -> JdkLocator.executable(variant.java()));
+        return new Variant(variant.name(), variant.transport(), build, paths, java, variant.jvmArgs());
+    }
+
+    /** Returns the variants with the shared settings; one without a name if none is declared. */
+    List<Variant> all() {
+        return declared.isEmpty()
+                ? List.of(shared)
+                : declared.stream().map(variant -> variant.inheriting(shared)).toList();
+    }
+
+    Transports registry(final Variant variant) {
+        return Plugin.load(plugins(variant));
+    }
+
+    private List<Plugin> plugins(final Variant variant) {
+        return variant.plugins().stream().map(this::plugin).toList();
+    }
+
+    private Plugin plugin(final String path) {
+        return Objects.requireNonNull(plugins.get(path), path);
+    }
+
+    /** Returns the class path entries of the plug-ins with a suite that this process lacks. */
+    List<Path> missingClassPath() {
+        final List<Path> missing = new ArrayList<>(suiteClassPath(plugins.values()));
+        missing.removeAll(ownClassPath());
+        return missing;
+    }
+
+    private static List<Path> ownClassPath() {
+        return PluginLoader.classPaths(BenchProperties.read().classPath()).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Path> suiteClassPath(final Collection<Plugin> of) {
+        return of.stream()
+                .filter(plugin -> !plugin.benchmarks().isEmpty())
+                .flatMap(plugin -> plugin.classPath().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the suites of the plug-ins, as values of {@code --suites}. */
+    List<String> pluginSuites() {
+        return plugins.values().stream()
+                .flatMap(plugin -> plugin.benchmarks().keySet().stream())
+                .map(benchmark -> Suites.of(benchmark).map(Suite::label).orElse(benchmark))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the transports that the plug-ins of every variant provide, and each of their layers over TCP. */
+    List<String> pluginTransports() {
+        final Set<String> common = new LinkedHashSet<>(provided(all().get(0)));
+        all().forEach(variant -> common.retainAll(provided(variant)));
+        return List.copyOf(common);
+    }
+
+    private List<String> provided(final Variant variant) {
+        final Transports registry = registry(variant);
+        return Stream.concat(
+                        registry.transports().values().stream()
+                                .filter(PluginLoader::isPlugin)
+                                .map(Transport::name),
+                        registry.layers().values().stream()
+                                .filter(PluginLoader::isPlugin)
+                                .map(layer -> MeasuringCommand.DEFAULT_TRANSPORT + '+' + layer.name()))
+                .toList();
+    }
+
+    /** Rejects a plug-in that no row uses, and a row whose benchmark its variant lacks. */
+    void checkUse(final RunPlan plan) {
+        for (final Plugin plugin : plugins.values()) {
+            final List<Variant> users = all().stream()
+                    .filter(variant -> variant.plugins().contains(plugin.path()))
+                    .toList();
+            if (users.stream().flatMap(variant -> plan.rows(variant).stream()).noneMatch(plugin::isUsedBy)) {
+                throw new ExperimentException(
+                        users.isEmpty() ? "plugin" : users.get(0).key("plugin"),
+                        "the plug-in " + plugin.path() + " has no effect: "
+                                + (users.isEmpty()
+                                        ? "every variant replaces it"
+                                        : "select it with --transports or --suites"));
+            }
+        }
+        for (final Variant variant : all()) {
+            final Set<String> known =
+                    launch(variant, Optional.empty()).benchmarks().keySet();
+            for (final Row row : plan.rows(variant)) {
+                if (!known.contains(row.benchmark())) {
+                    throw new ExperimentException(
+                            variant.key("plugin"),
+                            "no plug-in of variant " + variant.name() + " has " + row.benchmark());
+                }
+            }
+        }
+    }
+
+    /** Builds the git revisions that are not cached yet, which takes about a minute each. */
+    void buildRevisions() {
+        revisions.forEach((name, revision) -> builds.put(name, revision.build(settings.terminal())));
+    }
+
+    boolean hasRevisions() {
+        return !revisions.isEmpty();
+    }
+
+    /**
+     * Checks that a variant can measure its rows, and returns its deployment.
+     *
+     * @return empty if its revision is not built yet.
+     */
+    Optional<Deployment> deploy(final Variant variant, final RunPlan plan, final BuildFacts ownBuild) {
+        final Optional<OtherBuild> other = Optional.ofNullable(builds.get(variant.build()));
+        final ForkLaunch launch = launch(variant, other);
+        final List<Row> rows = plan.rows(variant);
+        ExperimentException.check(
+                variant.key(variant.jvmArgs().isEmpty() ? "java" : "jvmArgs"), () -> ForkJvm.checkStart(rows, launch));
+        if (variant.build().isEmpty()) {
+            return Optional.of(Deployment.ofThisBuild(variant, rows, ownBuild, launch));
+        }
+        return other.map(build -> ExperimentException.at(variant.key("build"), () -> {
+            build.requireSameJmh(ownBuild);
+            if (!variant.jvmArgs().isEmpty() && BenchmarkJvm.predatesSharedJvmOptions(build.jar())) {
+                throw TransportException.badRequest(
+                        build.asked() + " is too old for JVM options: its servers would ignore them");
+            }
+            return Deployment.ofOtherBuild(variant, rows, build, launch);
+        }));
+    }
+
+    private ForkLaunch launch(final Variant variant, final Optional<OtherBuild> other) {
+        final List<Path> classPath =
+                new ArrayList<>(other.map(build -> List.of(build.jar())).orElseGet(VariantSet::ownClassPath));
+        final Map<String, BenchmarkListEntry> benchmarks =
+                new HashMap<>(other.map(OtherBuild::benchmarks).orElseGet(BenchmarkEntries::installed));
+        classPath.removeAll(suiteClassPath(plugins.values()));
+        plugins.values()
+                .forEach(plugin ->
+                        benchmarks.keySet().removeAll(plugin.benchmarks().keySet()));
+        classPath.addAll(suiteClassPath(plugins(variant)));
+        plugins(variant).forEach(plugin -> benchmarks.putAll(plugin.benchmarks()));
+        return new ForkLaunch(
+                variant.java(),
+                variant.jvmArgs(),
+                PluginLoader.text(List.of(classPath)),
+                Plugin.classPaths(plugins(variant)),
+                benchmarks);
+    }
+
+    /** Returns the JVMs that other hosts must allow: each variant's, also with the options that a plug-in's suite declares. */
+    List<HostsRequest.Jvm> jvms() {
+        final List<HostsRequest.Jvm> jvms = new ArrayList<>();
+        for (final Variant variant : all()) {
+            final ForkLaunch launch = launch(variant, Optional.empty());
+            jvms.add(new HostsRequest.Jvm(variant.java(), variant.jvmArgs()));
+            plugins(variant).stream()
+                    .flatMap(plugin -> plugin.benchmarks().keySet().stream())
+                    .forEach(benchmark -> jvms.add(new HostsRequest.Jvm(variant.java(), launch.jvmArgs(benchmark))));
+        }
+        return jvms;
+    }
+
+    /** Returns the files that other hosts need. Call {@link #buildRevisions} first. */
+    List<Path> files() {
+        return Stream.concat(
+                        builds.values().stream().map(OtherBuild::jar),
+                        plugins.values().stream().flatMap(plugin -> plugin.classPath().stream()))
+                .toList();
+    }
+
+    /** Returns the keys of an experiment file that define these variants, with revisions as commit hashes. */
+    Map<String, Object> keys() {
+        return keys(
+                UnaryOperator.identity(),
+                build -> Optional.ofNullable(revisions.get(build))
+                        .map(Revision::commit)
+                        .orElse(build));
+    }
+
+    /** Returns the keys for a host on which {@link #files} are installed. */
+    Map<String, Object> keys(final ClientFiles host) {
+        return keys(
+                path -> PluginLoader.text(List.of(
+                        plugin(path).classPath().stream().map(host::path).toList())),
+                build -> Optional.ofNullable(builds.get(build))
+                        .map(other -> host.path(other.jar()).toString())
+                        .orElse(build));
+    }
+
+    private Map<String, Object> keys(final UnaryOperator<String> plugin, final UnaryOperator<String> build) {
+        final Function<Variant, Map<String, Object>> fields = variant -> {
+            final Map<String, Object> keys = new LinkedHashMap<>();
+            keys.put("transport", variant.transport());
+            keys.put("build", build.apply(variant.build()));
+            keys.put("plugin", variant.plugins().stream().map(plugin).toList());
+            keys.put("java", variant.java());
+            keys.put("jvmArgs", variant.jvmArgs());
+            return keys;
+        };
+        final Map<String, Object> keys = fields.apply(shared);
+        if (!declared.isEmpty()) {
+            final Map<String, Object> variants = new LinkedHashMap<>();
+            declared.forEach(variant -> variants.put(variant.name(), fields.apply(variant)));
+            keys.put(ExperimentFile.VARIANTS, variants);
+        }
+        return keys;
+    }
+}

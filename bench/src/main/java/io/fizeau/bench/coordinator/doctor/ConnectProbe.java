@@ -1,0 +1,75 @@
+package io.fizeau.bench.coordinator.doctor;
+
+import io.fizeau.core.error.TransportException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/** What the network itself costs: how long another host's kernel takes to answer. No program of that host has a part in it. Stateless. */
+public final class ConnectProbe {
+    private static final int CONNECTS = 101;
+    private static final int WARM_UP_CONNECTS = 5_000;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    /** TCP's port multiplexer (RFC 1078), which nobody runs. */
+    private static final int CLOSED_PORT = 1;
+
+    private ConnectProbe() {}
+
+    /**
+     * Asks for connections to a port at which nobody listens, and waits for the refusals.
+     *
+     * @param host its address.
+     * @return the median in nanoseconds.
+     * @throws TransportException if no refusal comes: a firewall drops the packets.
+     */
+    public static double medianRoundTripNs(final String host) {
+        final long[] takenNs = new long[CONNECTS];
+        try (Selector selector = Selector.open()) {
+            final InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), CLOSED_PORT);
+            for (int i = 0; i < WARM_UP_CONNECTS; i++) {
+                roundTripNs(selector, loopback);
+            }
+            final InetSocketAddress port = new InetSocketAddress(InetAddress.getByName(host), CLOSED_PORT);
+            for (int i = 0; i < CONNECTS; i++) {
+                takenNs[i] = roundTripNs(selector, port);
+            }
+        } catch (final IOException e) {
+            throw new TransportException(
+                    TransportException.NextStep.GO_ON,
+                    "the kernel of " + host + " does not answer: " + e.getMessage(),
+                    e);
+        }
+        return Arrays.stream(takenNs).sorted().toArray()[CONNECTS / 2];
+    }
+
+    /** Times SYN to RST while spinning. Excludes opening and closing the socket, and building the exception. */
+    private static long roundTripNs(final Selector selector, final InetSocketAddress address) throws IOException {
+        selector.selectNow(); // releases the previous socket
+        try (SocketChannel channel = SocketChannel.open()) {
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);
+            final long startNs = System.nanoTime();
+            long elapsedNs = 0;
+            try {
+                final boolean isConnected = channel.connect(address);
+                while (!isConnected && selector.selectNow(key -> {}) == 0) {
+                    if (System.nanoTime() - startNs > TIMEOUT_NS) {
+                        throw new SocketTimeoutException("connect timed out");
+                    }
+                }
+                elapsedNs = System.nanoTime() - startNs;
+                channel.finishConnect();
+                return elapsedNs;
+            } catch (final ConnectException refused) {
+                // Some kernels report the RST from connect itself.
+                return elapsedNs > 0 ? elapsedNs : System.nanoTime() - startNs;
+            }
+        }
+    }
+}

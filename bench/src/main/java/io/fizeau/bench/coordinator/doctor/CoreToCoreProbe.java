@@ -1,0 +1,114 @@
+package io.fizeau.bench.coordinator.doctor;
+
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.PinnedThreads;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.Stream;
+
+/**
+ * A probe of core-to-core latency: the round trip of a cache line between the client's and the server's CPU. It changes
+ * severalfold when a hypervisor moves a virtual CPU to another cache domain. Used by one thread.
+ */
+public final class CoreToCoreProbe implements AutoCloseable {
+    // Indexes 128 bytes apart, because adjacent cache lines are prefetched together.
+    private static final int REQUEST = 16;
+    private static final int RESPONSE = 32;
+    private static final int LENGTH = 48;
+
+    private static final long END = -1;
+    private static final int ROUND_TRIPS_PER_BATCH = 20;
+    private static final int BATCHES = 12;
+    private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final int WARM_UP_PROBES = 60;
+
+    private static boolean isWarm; // by the first constructor
+
+    private final List<ExecutorService> threads;
+
+    /** Starts a thread on each CPU. The first probe of a process warms up for some milliseconds. */
+    public CoreToCoreProbe(final CpuPlacement placement) {
+        final List<Integer> cpus = Stream.of(placement.client(), placement.server())
+                .flatMap(cpu -> cpu.stream().boxed())
+                .distinct()
+                .toList();
+        threads = cpus.size() < 2
+                ? List.of()
+                : cpus.stream()
+                        .map(cpu ->
+                                Executors.newSingleThreadExecutor(new PinnedThreads("core-to-core", CpuSet.of(cpu))))
+                        .toList();
+        warmUp(this);
+    }
+
+    private static synchronized void warmUp(final CoreToCoreProbe probe) {
+        for (int i = 0; i < (isWarm ? 1 : WARM_UP_PROBES); i++) {
+            probe.roundTripNs();
+        }
+        isWarm |= !probe.threads.isEmpty();
+    }
+
+    /**
+     * Measures for about 0.1 ms, and blocks for at most a few milliseconds of CPU time.
+     *
+     * @return the lower quartile in nanoseconds; 0 if the ends are not pinned to two CPUs, or the threads did not run together.
+     */
+    public long roundTripNs() {
+        if (threads.isEmpty()) {
+            return 0;
+        }
+        final AtomicLongArray line = new AtomicLongArray(LENGTH);
+        threads.get(1).execute(() -> echo(line));
+        return CompletableFuture.supplyAsync(() -> measure(line), threads.get(0))
+                .join();
+    }
+
+    private static long measure(final AtomicLongArray line) {
+        final long[] batchesNs = new long[BATCHES];
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        try {
+            for (int batch = 0; batch < BATCHES; batch++) {
+                final long startNs = System.nanoTime();
+                for (int i = 1; i <= ROUND_TRIPS_PER_BATCH; i++) {
+                    if (!roundTrip(line, (long) batch * ROUND_TRIPS_PER_BATCH + i, deadlineNs)) {
+                        return 0;
+                    }
+                }
+                batchesNs[batch] = System.nanoTime() - startNs;
+            }
+        } finally {
+            line.set(REQUEST, END);
+        }
+        Arrays.sort(batchesNs);
+        return batchesNs[BATCHES / 4] / ROUND_TRIPS_PER_BATCH;
+    }
+
+    private static boolean roundTrip(final AtomicLongArray line, final long value, final long deadlineNs) {
+        line.set(REQUEST, value);
+        while (line.get(RESPONSE) != value) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void echo(final AtomicLongArray line) {
+        long value = 0;
+        while (value != END) {
+            value = line.get(REQUEST);
+            line.set(RESPONSE, value);
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(ExecutorService::shutdown);
+    }
+}

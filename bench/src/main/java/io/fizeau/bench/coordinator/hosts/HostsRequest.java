@@ -1,0 +1,54 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import io.fizeau.core.registry.TransportSpec;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The requirements of a run on several hosts. They are also its allowlist: the coordinator starts a server only with
+ * these files, JVMs and transports. Immutable.
+ *
+ * @param hosts the client's host, then the server's, then any others. {@code localhost} is this host, and
+ *     {@code NAME=ADDRESS} selects the network to measure.
+ * @param isBySlurm whether commands reach the hosts by srun instead of ssh.
+ * @param files the local jars and class directories to install on every host: other builds, and each class path entry
+ *     of each plug-in. This build is always installed.
+ * @param jvms the JVM of each variant. Each must start on every host.
+ * @param transports the transports that servers are started for.
+ * @param out the local directory for run folders.
+ */
+public record HostsRequest(
+        List<String> hosts,
+        boolean isBySlurm,
+        List<Path> files,
+        List<Jvm> jvms,
+        List<TransportSpec> transports,
+        Path out) {
+    /** Copies the lists without duplicates. No JVMs means {@link Jvm#DEFAULT}. */
+    public HostsRequest {
+        hosts = List.copyOf(hosts);
+        files = files.stream()
+                .map(file -> file.toAbsolutePath().normalize())
+                .distinct()
+                .toList();
+        jvms = jvms.isEmpty() ? List.of(Jvm.DEFAULT) : jvms.stream().distinct().toList();
+        transports = List.copyOf(transports);
+        out = out.toAbsolutePath();
+    }
+
+    /**
+     * A JDK with the user's JVM options.
+     *
+     * @param java the executable or the JDK's directory, at the same path on every host; empty for each host's default.
+     * @param options all JVM options that the user gave, including those given through JMH.
+     */
+    public record Jvm(String java, List<String> options) {
+        /** Each host's default JDK, without additional options. */
+        public static final Jvm DEFAULT = new Jvm("", List.of());
+
+        /** Copies the options. */
+        public Jvm {
+            options = List.copyOf(options);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.core.error.TransportException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The launcher and the jars, cached on remote hosts and verified by SHA-256 before each run. Thread-safe. */
+final class RemoteInstallation {
+    /** The benchmarks jar, relative to an installation. */
+    static final String JAR = "lib/benchmarks.jar";
+
+    private static final String FILES = "fizeau lib/benchmarks.jar lib/results.jar";
+
+    /** Evicts only the files that {@link #INSTALL} creates, and prints the directory for the version {@code $1}. */
+    private static final String LOCATE = """
+            set -e
+            umask 077
+            mkdir -p "${XDG_CACHE_HOME:-$HOME/.cache}/fizeau/hosts/$1/lib"
+            cd "${XDG_CACHE_HOME:-$HOME/.cache}/fizeau/hosts"
+            touch "$1"
+            for old in $(find . -maxdepth 1 -type d -mtime +30 | grep -E '^[.]/[0-9a-f]{17,32}$'); do
+                [ ! -h "$old/lib" ] || continue
+                for file in $files; do rm -f "$old/$file"; done
+                rmdir "$old/lib" "$old" 2>/dev/null || true
+            done
+            printf '%s' "$(pwd -P)/$1"
+            """;
+
+    /** Uses the system's tools, because a modified jar cannot verify itself. */
+    private static final String CHECKSUMS = """
+            cd "$1" && [ -x fizeau ] || exit 0
+            for file in $files; do
+                [ -f $file ] || exit 0
+                sha256sum <$file || shasum -a 256 <$file || { echo 'install sha256sum or shasum' >&2; exit 1; }
+            done
+            """;
+
+    /** Renames each file into place, so that a concurrent run never reads a partial one. */
+    private static final String INSTALL = """
+            set -e
+            staging=$(mktemp -d "$1/install-XXXXXX")
+            trap 'rm -rf "$staging"' EXIT
+            tar -xof - -C "$staging"
+            for file in $files; do mv -f "$staging/$file" "$1/$file"; done
+            """;
+
+    private final Path staging;
+    private final List<String> checksums = new ArrayList<>();
+
+    /** Links the files of the working tree or release {@code home} into {@code staging}, which the caller deletes. */
+    RemoteInstallation(final Path home, final Path staging) throws IOException {
+        this.staging = staging;
+        Files.createDirectories(staging.resolve("lib"));
+        final List<String> names = List.of(FILES.split(" "));
+        final List<String> sources = Files.isDirectory(home.resolve("lib"))
+                ? names
+                : List.of("fizeau", "bench/target/benchmarks.jar", "results/target/results.jar");
+        for (int i = 0; i < names.size(); i++) {
+            final Path source = home.resolve(sources.get(i));
+            Files.createSymbolicLink(staging.resolve(names.get(i)), source);
+            checksums.add(BuildFacts.sha256(source));
+        }
+    }
+
+    /** Returns the path of the benchmarks jar in a working tree or release on this host. */
+    static Path localJar(final Path home) {
+        return home.resolve(Files.isDirectory(home.resolve("lib")) ? JAR : "bench/target/benchmarks.jar");
+    }
+
+    /**
+     * Copies the files unless the host has identical ones, and returns their directory there.
+     *
+     * @throws TransportException if they cannot be copied, or still differ afterwards.
+     */
+    String install(final Host host) {
+        final String version =
+                checksums.stream().map(sum -> sum.substring(0, 10)).collect(Collectors.joining());
+        final String home = host.ask(script(LOCATE, version));
+        if (!home.matches("/[^\\\\\\p{Cc}]*")) {
+            throw TransportException.badRequest(
+                    "on " + host.name() + ": invalid cache directory; check XDG_CACHE_HOME");
+        }
+        if (!isIntact(host, home)) {
+            host.send(staging, script(INSTALL, home));
+            if (!isIntact(host, home)) {
+                throw TransportException.badRequest("on " + host.name()
+                        + ": SHA-256 mismatch after copying Fizeau; delete " + home + " and try again");
+            }
+        }
+        return home;
+    }
+
+    private boolean isIntact(final Host host, final String home) {
+        return host.ask(script(CHECKSUMS, home))
+                .lines()
+                .map(line -> line.split(" ", 2)[0])
+                .toList()
+                .equals(checksums);
+    }
+
+    private static String script(final String body, final String argument) {
+        return "files='" + FILES + "'; set -- " + Host.quoted(argument) + '\n' + body;
+    }
+}

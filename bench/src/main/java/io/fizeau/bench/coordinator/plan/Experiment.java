@@ -1,0 +1,98 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.transports.link.impair.Impairment;
+import java.util.List;
+
+/**
+ * What a run measures: its variants, and the scenarios that they share. Immutable.
+ *
+ * @param suites suite labels, or {@code Class} or {@code Class.method} of a benchmark; not empty.
+ * @param transports specs; empty for the defaults of the suites, or if the variants set the transport.
+ * @param variants the compared variants, or a single one without a name.
+ * @param baseline a variant's name, or without variants a value of the compared parameter; empty for the first.
+ * @param sizesBytes message sizes; empty for the defaults.
+ * @param rates offered rates, in the syntax of {@link Arrivals#parseRate}; empty for the defaults.
+ * @param impairments emulated links, in the syntax of {@link Impairment#parse}; empty for the defaults.
+ * @param rounds the number of forks of every row; 0 for the profile's.
+ * @param seed determines the order of the forks.
+ * @param isSliced whether the compared forks alternate in time slices where that is possible.
+ * @param link the name of the network emulator; empty to choose one.
+ * @param isRemote whether other hosts will run it. The plan then ignores what this host supports.
+ */
+public record Experiment(
+        Profile profile,
+        List<String> suites,
+        List<String> transports,
+        List<Variant> variants,
+        String baseline,
+        List<Integer> sizesBytes,
+        List<String> rates,
+        List<String> impairments,
+        int rounds,
+        long seed,
+        ServerPlace server,
+        boolean isSliced,
+        String link,
+        boolean isRemote,
+        JmhArguments jmh) {
+    private static final int MAX_ROUNDS = 1_000;
+    private static final int MAX_SIZE_BYTES = 64 << 20;
+
+    /** Throws an {@link ExperimentException} if a value is out of range, or contradicts another one. */
+    public Experiment {
+        suites = List.copyOf(suites);
+        transports = List.copyOf(transports);
+        variants = List.copyOf(variants);
+        sizesBytes = List.copyOf(sizesBytes);
+        rates = List.copyOf(rates);
+        impairments = impairments.stream()
+                .map(text -> ExperimentException.at(
+                        "impair", () -> Impairment.parse(text).text()))
+                .toList();
+        if (rounds < 0 || rounds > MAX_ROUNDS) {
+            throw new ExperimentException("rounds", "--rounds " + rounds + " must be from 1 to " + MAX_ROUNDS);
+        }
+        for (final int size : sizesBytes) {
+            if (size < 1 || size > MAX_SIZE_BYTES) {
+                throw new ExperimentException(
+                        "sizes", "--sizes " + size + " must be from 1 to " + MAX_SIZE_BYTES + " bytes");
+            }
+        }
+        rates.forEach(
+                rate -> ExperimentException.at("rates", () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));
+        checkVariants(variants, transports);
+    }
+
+    private static void checkVariants(final List<Variant> variants, final List<String> transports) {
+        if (variants.stream().allMatch(variant -> variant.transport().isEmpty())) {
+            return;
+        }
+        for (final Variant variant : variants) {
+            if (variant.transport().isEmpty()) {
+                throw new ExperimentException(
+                        variant.key("transport"),
+                        "variant " + variant.name() + " has no transport: set it in all variants or in none");
+            }
+        }
+        if (!transports.isEmpty()) {
+            throw new ExperimentException(
+                    "transports", "--transports cannot be combined with variants that set the transport");
+        }
+    }
+
+    /** Returns whether the run compares variants, and not the values of a suite's parameter. */
+    public boolean hasVariants() {
+        return variants.get(0).isNamed();
+    }
+
+    /** Returns whether client and server run on the hosts of {@code --hosts} or {@code --slurm}. */
+    public boolean usesHosts() {
+        return isRemote || !server.hosts().isEmpty();
+    }
+
+    /** Returns the specs that the user selected for a variant; empty for the defaults. */
+    List<String> transports(final Variant variant) {
+        return variant.transport().isEmpty() ? transports : List.of(variant.transport());
+    }
+}

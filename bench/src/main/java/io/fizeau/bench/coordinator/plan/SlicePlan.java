@@ -1,0 +1,98 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.results.suite.Suites;
+import io.fizeau.transports.consensus.ReplicationLayer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The rows of a run that are time-sliced. Immutable.
+ *
+ * @param sliced the rows that alternate with the other sliced rows of their scenario.
+ * @param optedOut the reason for each row that would be sliced, but whose transport cannot be stopped.
+ * @param description the method for each suite, as a sentence.
+ */
+public record SlicePlan(Map<Row, Slicing> sliced, Map<Row, String> optedOut, String description) {
+    /** The plan in which every fork runs alone. */
+    public static final SlicePlan NONE = new SlicePlan(Map.of(), Map.of(), "not time-sliced");
+
+    private static final String SLICED = "time-sliced";
+
+    /** Copies the maps. */
+    public SlicePlan {
+        sliced = Map.copyOf(sliced);
+        optedOut = Map.copyOf(optedOut);
+    }
+
+    /**
+     * Slices every scenario that has at least two rows which allow it.
+     *
+     * @param registries returns the transports of a row's variant.
+     */
+    static SlicePlan of(
+            final Experiment experiment, final List<List<Row>> scenarios, final Function<Row, Transports> registries) {
+        if (!experiment.isSliced()) {
+            return NONE;
+        }
+        final Map<Row, Slicing> sliced = new HashMap<>();
+        final Map<Row, String> optedOut = new HashMap<>();
+        final Map<String, List<String>> suitesByMethod = new LinkedHashMap<>();
+        for (final List<Row> rows : scenarios) {
+            final Optional<String> obstacle = Slicing.obstacle(experiment, rows.get(0))
+                    .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
+            if (obstacle.isEmpty()) {
+                rows.forEach(row -> obstacle(row, registries.apply(row))
+                        .ifPresentOrElse(
+                                reason -> optedOut.put(row, reason),
+                                () -> sliced.put(row, Slicing.of(row, experiment.profile(), experiment.jmh()))));
+            }
+            suitesByMethod
+                    .computeIfAbsent(
+                            obstacle.or(() -> Optional.of("a transport cannot be stopped")
+                                            .filter(reason -> rows.stream()
+                                                            .filter(sliced::containsKey)
+                                                            .count()
+                                                    < 2))
+                                    .map(reason -> "not sliced (" + reason + ')')
+                                    .orElse(SLICED),
+                            method -> new ArrayList<>())
+                    .add(Suites.plannedAs(rows.get(0).benchmark()).label());
+        }
+        final List<String> slicedSuites = suitesByMethod.getOrDefault(SLICED, List.of());
+        suitesByMethod.forEach((method, suites) -> {
+            if (!method.equals(SLICED)) {
+                suites.replaceAll(suite -> slicedSuites.contains(suite) ? "part of " + suite : suite);
+            }
+        });
+        return new SlicePlan(
+                sliced,
+                optedOut,
+                suitesByMethod.entrySet().stream()
+                        .map(entry -> entry.getKey() + ": "
+                                + entry.getValue().stream().distinct().collect(Collectors.joining(", ")))
+                        .collect(Collectors.joining("; ")));
+    }
+
+    private static Optional<String> obstacle(final Row row, final Transports registry) {
+        if (!row.params().containsKey(Params.TRANSPORT)) {
+            return Optional.empty();
+        }
+        final ConfiguredTransport transport = registry.resolve(row.transport());
+        if (transport.spec().layers().stream()
+                .anyMatch(layer -> registry.layers().get(layer.name()) instanceof ReplicationLayer)) {
+            return Optional.of("stopping a cluster would trigger elections");
+        }
+        final long livenessNs = transport.guarantees().livenessNs();
+        return livenessNs > 0 && livenessNs < Slicing.MAX_STOP.toNanos()
+                ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_STOP.toSeconds() + " s")
+                : Optional.empty();
+    }
+}

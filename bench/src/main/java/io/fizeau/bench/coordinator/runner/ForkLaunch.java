@@ -1,0 +1,103 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.protocol.SliceChannel;
+import io.fizeau.core.registry.PluginLoader;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.util.Utils;
+
+/**
+ * How the forks of a variant start. Their servers inherit all of it. Immutable.
+ *
+ * @param java the executable; empty for the benchmark's or this process's.
+ * @param jvmArgs the user's JVM options.
+ * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#text}.
+ * @param benchmarks the benchmarks of the variant's build by full name, for their default JVM options.
+ */
+public record ForkLaunch(
+        String java,
+        List<String> jvmArgs,
+        String classPath,
+        String plugins,
+        Map<String, BenchmarkListEntry> benchmarks) {
+    private static final String CLASS_PATH = "java.class.path";
+
+    /** Copies the collections. */
+    public ForkLaunch {
+        jvmArgs = List.copyOf(jvmArgs);
+        benchmarks = Map.copyOf(benchmarks);
+    }
+
+    /** Returns the launch of this process's build and plug-ins with a variant's JDK and JVM options. */
+    public static ForkLaunch ofThisProcess(final Variant jvm) {
+        return new ForkLaunch(
+                jvm.java(),
+                jvm.jvmArgs(),
+                BenchProperties.read().classPath(),
+                PluginLoader.installed(),
+                BenchmarkEntries.installed());
+    }
+
+    /** Returns the executable of a benchmark's forks. */
+    public String java(final String benchmark) {
+        return java.isEmpty() ? entry(benchmark).getJvm().orElse(Utils.getCurrentJvm()) : java;
+    }
+
+    /** Returns the JVM options of a benchmark's forks: those of its annotations, overridden by the user's. */
+    public List<String> jvmArgs(final String benchmark) {
+        final BenchmarkListEntry entry = entry(benchmark);
+        final List<String> declared = Stream.of(
+                        entry.getJvmArgsPrepend().orElse(List.of()),
+                        entry.getJvmArgs().orElse(BenchmarkJvm.flags()),
+                        entry.getJvmArgsAppend().orElse(List.of()))
+                .flatMap(Collection::stream)
+                .toList();
+        return BenchmarkJvm.override(declared, jvmArgs);
+    }
+
+    private BenchmarkListEntry entry(final String benchmark) {
+        return Objects.requireNonNull(benchmarks.get(benchmark), benchmark);
+    }
+
+    /** Returns whether the variant's build can run in time slices. */
+    boolean supportsSlices() {
+        final String resource = SliceChannel.class.getName().replace('.', '/') + ".class";
+        for (final String entry : classPath.split(File.pathSeparator, -1)) {
+            if (Files.exists(Path.of(entry, resource)) || containsEntry(entry, resource)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean containsEntry(final String jar, final String name) {
+        try (ZipFile zip = new ZipFile(jar)) {
+            return zip.getEntry(name) != null;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    /** Runs an action that launches one fork. JMH has no option for the class path; it reads the system property. */
+    void withClassPath(final Runnable launching) {
+        final String own = System.setProperty(CLASS_PATH, classPath);
+        try {
+            launching.run();
+        } finally {
+            System.setProperty(CLASS_PATH, own);
+        }
+    }
+}

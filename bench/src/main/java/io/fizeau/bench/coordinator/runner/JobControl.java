@@ -1,0 +1,123 @@
+package io.fizeau.bench.coordinator.runner;
+
+import com.sun.jna.Native;
+import com.sun.jna.Platform;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/** Stops and resumes child processes, and detects when the user suspends this one with Ctrl-Z. Thread-safe. */
+final class JobControl {
+    // The numbers on all Linux architectures except Alpha, MIPS, PA-RISC and SPARC.
+    private static final int SIGCONT = 18;
+    private static final int SIGSTOP = 19;
+
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final AtomicInteger SUSPENSIONS = new AtomicInteger();
+    private static volatile boolean isSuspended; // by the signal handlers
+
+    private static volatile boolean isShuttingDown; // by the shutdown hook
+
+    private static final boolean IS_AVAILABLE = loadLibC();
+
+    static {
+        handle("CONT", () -> {
+            SUSPENSIONS.incrementAndGet();
+            isSuspended = false;
+        });
+        // The kernel does not stop the first process of a PID namespace, so that one has to wait by itself.
+        if (ProcessHandle.current().pid() == 1) {
+            handle("TSTP", () -> {
+                SUSPENSIONS.incrementAndGet();
+                isSuspended = true;
+            });
+        }
+    }
+
+    private JobControl() {}
+
+    /** Returns whether processes can be stopped on this platform. */
+    static boolean isAvailable() {
+        return IS_AVAILABLE;
+    }
+
+    /** Sends SIGSTOP. The caller must have started the process, and must not have reaped it. */
+    static void stop(final ProcessHandle process) {
+        signal(process, SIGSTOP);
+    }
+
+    /** Sends SIGCONT, under the same conditions. */
+    static void resume(final ProcessHandle process) {
+        signal(process, SIGCONT);
+    }
+
+    /** Returns a number that changes whenever this process is suspended or continued. */
+    static int suspensions() {
+        return SUSPENSIONS.get();
+    }
+
+    /** Blocks while the run is suspended, and returns {@link #suspensions()}. */
+    static int awaitRunning() {
+        while (isSuspended && !isShuttingDown) {
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return suspensions();
+    }
+
+    /** Notes that the process is ending. Many senders of SIGTERM follow it with SIGCONT, which must not repeat a fork. */
+    static void onShutdown() {
+        isShuttingDown = true;
+    }
+
+    static boolean isShuttingDown() {
+        return isShuttingDown;
+    }
+
+    private static void signal(final ProcessHandle process, final int signal) {
+        if (IS_AVAILABLE) {
+            LibC.kill((int) process.pid(), signal);
+        }
+    }
+
+    private static boolean loadLibC() {
+        try {
+            return Platform.isLinux()
+                    && !Platform.isMIPS()
+                    && !Platform.isSPARC()
+                    && LibC.kill((int) ProcessHandle.current().pid(), 0) == 0;
+        } catch (final LinkageError e) {
+            return false;
+        }
+    }
+
+    /** Uses reflection because javac warns about {@code sun.misc.Signal}, although JEP 260 keeps it accessible. */
+    private static void handle(final String name, final Runnable handler) {
+        try {
+            final Class<?> signal = Class.forName("sun.misc.Signal");
+            final Class<?> type = Class.forName("sun.misc.SignalHandler");
+            final Object proxy = MethodHandleProxies.asInterfaceInstance(
+                    type,
+                    MethodHandles.dropArguments(
+                            MethodHandles.publicLookup()
+                                    .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
+                                    .bindTo(handler),
+                            0,
+                            signal));
+            signal.getMethod("handle", signal, type)
+                    .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
+        } catch (final ReflectiveOperationException ignored) {
+            // A platform without this signal has no job control to detect.
+        }
+    }
+
+    private static final class LibC {
+        static {
+            Native.register(LibC.class, Platform.C_LIBRARY_NAME);
+        }
+
+        static native int kill(int pid, int signal);
+    }
+}

@@ -1,0 +1,197 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.coordinator.doctor.CoreToCoreProbe;
+import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.progress.Progress;
+import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.Slices;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Measures the rows of one scenario in one round: in time slices where possible, and otherwise one fork at a time. It
+ * remembers the rows that cannot be sliced. Used by one thread.
+ */
+final class ScenarioRunner {
+    /** The memory to keep available for one more client and server, unless a larger pair has been seen. */
+    private static final long MIN_PAIR_BYTES = 600L << 20;
+
+    /** The factor by which a pair may grow after its warm-up. */
+    private static final double GROWTH = 1.5;
+
+    private final RunPlan plan;
+    private final Map<String, ForkRunner> runners;
+    private final LongSupplier availableBytes;
+    private final Progress progress;
+    private final BooleanSupplier isStopped;
+    private final Map<Row, String> unsliceable = new HashMap<>();
+    private long pairBytes = MIN_PAIR_BYTES;
+
+    /** The receiver of outcomes, in the order of the forks' indexes. */
+    interface Sink {
+        void accept(Row row, ForkOutcome outcome);
+    }
+
+    /**
+     * Creates the runner.
+     *
+     * @param runners by the name of the variant; they stay the caller's.
+     * @param availableBytes returns the memory that new processes can use.
+     * @param isStopped returns whether the run must end now.
+     */
+    ScenarioRunner(
+            final RunPlan plan,
+            final Map<String, ForkRunner> runners,
+            final LongSupplier availableBytes,
+            final Progress progress,
+            final BooleanSupplier isStopped) {
+        this.plan = plan;
+        this.runners = runners;
+        this.availableBytes = availableBytes;
+        this.progress = progress;
+        this.isStopped = isStopped;
+        unsliceable.putAll(plan.slices().optedOut());
+        runners.forEach((variant, runner) -> {
+            final String reason = !JobControl.isAvailable()
+                    ? "processes cannot be stopped on this platform"
+                    : runner.supportsSlices() ? "" : "its build predates time slices";
+            plan.slices().sliced().keySet().stream()
+                    .filter(row -> row.variant().equals(variant) && !reason.isEmpty())
+                    .forEach(row -> unsliceable.put(row, reason));
+        });
+    }
+
+    /**
+     * Runs one fork of each row, or fewer if the run is stopped.
+     *
+     * @param firstIndex the place of the first fork in the order run.
+     */
+    void run(final List<Row> rows, final int firstIndex, final int round, final Sink sink) {
+        final List<Row> sliced = new ArrayList<>(rows);
+        sliced.removeIf(row -> !plan.slices().sliced().containsKey(row) || unsliceable.containsKey(row));
+        final List<Row> alone = new ArrayList<>(rows);
+        alone.removeAll(sliced);
+        final Set<Row> suspects = new HashSet<>();
+        int index = firstIndex;
+        boolean isShortOfMemory = false;
+        while (sliced.size() > 1 && !isStopped.getAsBoolean()) {
+            if (availableBytes.getAsLong() < 2 * pairBytes) {
+                isShortOfMemory = true;
+                break;
+            }
+            final int suspensions = JobControl.awaitRunning();
+            progress.onGroup(round, sliced);
+            final List<SlicedFork> forks = runGroup(sliced, index, round, suspensions);
+            if (suspensions != JobControl.suspensions()) {
+                progress.onNote("The run was suspended: repeating the forks that were running.");
+                forks.forEach(SlicedFork::outcome);
+                continue;
+            }
+            final List<ForkOutcome> outcomes =
+                    forks.stream().map(SlicedFork::outcome).toList();
+            boolean isRepeated = false;
+            for (int i = 0; i < forks.size(); i++) {
+                if (!outcomes.get(i).isOk() && forks.get(i).isSlicingSuspect() && !isStopped.getAsBoolean()) {
+                    onFailureInSlices(sliced.get(i), outcomes.get(i), suspects);
+                    isRepeated = true;
+                }
+            }
+            // The whole group is repeated, so that the forks of a round remain paired.
+            if (!isRepeated) {
+                final Map<String, String> notes = forks.size() > 1
+                        ? Map.of(Slices.GROUP_NOTE, Integer.toString(index))
+                        : Map.of(Slices.UNSLICED_NOTE, "too little memory for two clients and servers");
+                if (forks.size() < sliced.size() && !isShortOfMemory && !isStopped.getAsBoolean()) {
+                    progress.onNote("Little memory: only " + forks.size() + " of " + sliced.size()
+                            + " forks run together, so the intervals are wider.");
+                }
+                isShortOfMemory |= forks.size() < sliced.size();
+                outcomes.forEach(outcome -> sink.accept(sliced.remove(0), outcome.withNotes(notes)));
+                index += outcomes.size();
+            }
+            sliced.stream().filter(unsliceable::containsKey).forEach(alone::add);
+            sliced.removeAll(alone);
+        }
+        alone.addAll(0, sliced);
+        for (final Row row : alone) {
+            if (!isStopped.getAsBoolean()) {
+                sink.accept(
+                        row,
+                        runAlone(row, index++, round, isShortOfMemory ? "too little memory for the whole group" : ""));
+            }
+        }
+    }
+
+    /** Host noise can imitate distortion, so that needs two detections in one round. Any other failure counts at once. */
+    private void onFailureInSlices(final Row row, final ForkOutcome outcome, final Set<Row> suspects) {
+        if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && suspects.add(row)) {
+            progress.onNote("Repeating the group to confirm that slices distort " + row + ": " + outcome.reason());
+        } else {
+            progress.onNote("Warning: measuring " + row + " without time slices: " + outcome.reason());
+            unsliceable.put(row, outcome.reason());
+        }
+    }
+
+    /** Runs as many of the first rows as fit into memory, and returns their ended forks. */
+    private List<SlicedFork> runGroup(
+            final List<Row> rows, final int firstIndex, final int round, final int suspensions) {
+        final BooleanSupplier isAborted = () -> isStopped.getAsBoolean() || suspensions != JobControl.suspensions();
+        final List<SlicedFork> forks = new ArrayList<>();
+        try (SliceGroup group = new SliceGroup(isAborted)) {
+            for (final Row row : rows) {
+                if (isAborted.getAsBoolean() || (!forks.isEmpty() && availableBytes.getAsLong() < pairBytes)) {
+                    break;
+                }
+                final SlicedFork fork;
+                try {
+                    fork = runner(row)
+                            .launchSliced(
+                                    row,
+                                    firstIndex + forks.size(),
+                                    Objects.requireNonNull(
+                                            plan.slices().sliced().get(row)),
+                                    group::keepAlive);
+                } catch (final IOException e) {
+                    unsliceable.put(row, "no Unix socket can be created: " + e.getMessage());
+                    break;
+                }
+                forks.add(fork);
+                group.add(fork);
+                pairBytes = Math.max(pairBytes, (long)
+                        (GROWTH * new HostMemory(HostFiles.ofThisHost()).residentBytes(fork.processes())));
+            }
+            final Map<String, String> params = rows.get(0).params();
+            try (CoreToCoreProbe probe = new CoreToCoreProbe(CpuPlacement.choose(
+                    params.getOrDefault("clientCpu", CpuPlacement.AUTO),
+                    params.getOrDefault("serverCpu", CpuPlacement.AUTO),
+                    CpuAffinity.allowed()))) {
+                group.run(new Random(plan.seed() + ((long) round << Integer.SIZE) + firstIndex), probe::roundTripNs);
+            }
+        }
+        return forks;
+    }
+
+    private ForkOutcome runAlone(final Row row, final int index, final int round, final String otherReason) {
+        progress.onFork(index, round, row);
+        final ForkOutcome outcome = runner(row).run(row, index, round);
+        final String reason = unsliceable.getOrDefault(row, otherReason);
+        return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
+    }
+
+    private ForkRunner runner(final Row row) {
+        return Objects.requireNonNull(runners.get(row.variant()));
+    }
+}

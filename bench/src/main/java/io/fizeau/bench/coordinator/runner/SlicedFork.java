@@ -1,0 +1,231 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.coordinator.runfolder.JmhJson;
+import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
+import io.fizeau.bench.jmh.IntervalResult;
+import io.fizeau.bench.protocol.SliceChannel;
+import io.fizeau.results.run.Slices;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.RunResult;
+
+/** A member of a {@link SliceGroup}: a fork that is either running its turn, stopped, or ended. Used by one thread. */
+final class SlicedFork implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final long LINK_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LINK_POLL_NS = TimeUnit.MICROSECONDS.toNanos(20);
+
+    private enum State {
+        RUNNING,
+        STOPPED,
+        EXITING,
+        ENDED
+    }
+
+    /** The factory of an ended fork's outcome. */
+    interface Outcomes {
+        ForkOutcome of(@Nullable RunResult result, String failure, Instant startedAt);
+    }
+
+    /** The values of {@link Slices}. */
+    private record Slice(long durationNs, long medianNs, long boundaryNs, long coreToCoreNs) {}
+
+    private final Selector selector = Selector.open();
+    private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    private final LiveFork fork;
+    private final Duration turnLimit;
+    private final Outcomes outcomes;
+    private @Nullable SliceChannel channel;
+    private State state = State.RUNNING;
+    private long sinceNs = System.nanoTime();
+    private Duration limit;
+    private final List<Slice> slices = new ArrayList<>();
+    private long previousEndNs;
+    private long coreToCoreNs;
+    private long sliceEndNs;
+    private boolean wasStopped;
+    private String abortReason = "";
+
+    /**
+     * Listens at the socket, and launches the fork. Its first turn is its warm-up.
+     */
+    SlicedFork(
+            final Path socket,
+            final Supplier<LiveFork> launcher,
+            final Duration warmUpLimit,
+            final Duration turnLimit,
+            final Outcomes outcomes)
+            throws IOException {
+        try {
+            Files.deleteIfExists(socket);
+            listener.bind(UnixDomainSocketAddress.of(socket)).configureBlocking(false);
+            listener.register(selector, SelectionKey.OP_ACCEPT);
+        } catch (final IOException e) {
+            CloseHelper.quietCloseAll(listener, selector);
+            throw e;
+        }
+        this.limit = warmUpLimit;
+        this.turnLimit = turnLimit;
+        this.outcomes = outcomes;
+        this.fork = launcher.get();
+    }
+
+    /**
+     * Resumes the stopped fork for its next slice.
+     *
+     * @param groupEndNs when the group's previous slice ended; 0 before the first one.
+     * @param probeNs the core-to-core round trip of this cycle.
+     */
+    void proceed(final long groupEndNs, final long probeNs) {
+        previousEndNs = groupEndNs;
+        coreToCoreNs = probeNs;
+        grant(SliceChannel.Turn.PROCEED);
+    }
+
+    /** Resumes the stopped fork for one turn. */
+    void grant(final SliceChannel.Turn turn) {
+        enter(State.RUNNING);
+        limit = turnLimit;
+        try {
+            Objects.requireNonNull(channel).grant(turn);
+        } catch (final IOException e) {
+            enter(State.EXITING);
+        }
+        fork.processes().forEach(JobControl::resume);
+    }
+
+    /** Waits briefly for the end of the turn, and stops the fork then. Returns whether the turn is over. */
+    boolean poll() {
+        try {
+            if (state == State.EXITING) {
+                fork.awaitEnd(POLL);
+            } else if (selector.select(key -> {}, POLL.toMillis()) > 0) {
+                onReadable();
+            }
+        } catch (final IOException e) {
+            enter(State.EXITING);
+        }
+        if (state != State.STOPPED && !fork.hasEnded() && nsInState() > limit.toNanos()) {
+            abort(ForkRunner.limited(wasStopped ? "a slice" : "the fork", limit));
+        } else if (state != State.STOPPED && fork.hasEnded()) {
+            close();
+        }
+        return state == State.STOPPED || state == State.ENDED;
+    }
+
+    private void onReadable() throws IOException {
+        if (channel == null) {
+            final SocketChannel accepted = Objects.requireNonNull(listener.accept());
+            channel = new SliceChannel(accepted);
+            accepted.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+            return;
+        }
+        final SliceChannel.Ready ready = channel.awaitReady();
+        if (ready.slice() > slices.size()) {
+            sliceEndNs = ready.endNs();
+            slices.add(new Slice(
+                    ready.endNs() - ready.startNs(),
+                    ready.medianNs(),
+                    previousEndNs == 0 ? 0 : ready.leadInNs() - previousEndNs,
+                    coreToCoreNs));
+        }
+        final boolean isGuarded = wasStopped || fork.guardProcesses();
+        wasStopped = true;
+        if (!isGuarded) {
+            abort("no guardian process can be started");
+            return;
+        }
+        fork.processes().forEach(JobControl::stop);
+        enter(State.STOPPED);
+        // JMH's runner must have deserialised this slice's results before the next slice needs both CPUs.
+        while (fork.iterations() < ready.iteration() && nsInState() < LINK_WAIT_NS) {
+            LockSupport.parkNanos(LINK_POLL_NS);
+        }
+    }
+
+    private void abort(final String reason) {
+        abortReason = reason;
+        close();
+    }
+
+    private void enter(final State next) {
+        state = next;
+        sinceNs = System.nanoTime();
+    }
+
+    boolean isStopped() {
+        return state == State.STOPPED;
+    }
+
+    /** Returns whether a failure of this ended fork may be due to slicing: it was stopped, or it ignored the slices. */
+    boolean isSlicingSuspect() {
+        return wasStopped || fork.result() != null;
+    }
+
+    /** Returns for how long the fork has been running its turn, or stopped. */
+    long nsInState() {
+        return System.nanoTime() - sinceNs;
+    }
+
+    /** Returns the {@link System#nanoTime()} at which its last slice ended. */
+    long sliceEndNs() {
+        return sliceEndNs;
+    }
+
+    List<ProcessHandle> processes() {
+        return fork.processes();
+    }
+
+    /** Returns the outcome of a fork that is closed. Call it once. */
+    ForkOutcome outcome() {
+        final RunResult result = fork.result();
+        if (result != null && !wasStopped) {
+            return outcomes.of(null, "the benchmark never waited for its turn", fork.startedAt);
+        }
+        return outcomes.of(
+                result == null ? null : JmhJson.computed(result, index -> results(slices.get(index))),
+                abortReason.isEmpty() ? fork.failure() : abortReason,
+                fork.startedAt);
+    }
+
+    /** The fork does not report these itself, because serialising them would lengthen every boundary. */
+    private static List<Result<?>> results(final Slice slice) {
+        return List.of(
+                result(Slices.DURATION, slice.durationNs),
+                result(Slices.MEDIAN, slice.medianNs),
+                result(Slices.BOUNDARY, slice.boundaryNs),
+                result(Slices.CORE_TO_CORE, slice.coreToCoreNs));
+    }
+
+    private static Result<?> result(final String label, final long valueNs) {
+        return new IntervalResult(label, (double) valueNs, "ns", AggregationPolicy.AVG);
+    }
+
+    @Override
+    public void close() {
+        if (state != State.ENDED) {
+            enter(State.ENDED);
+            fork.close();
+            CloseHelper.quietCloseAll(channel, listener, selector);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.coordinator.runner.Interruption.Children;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.error.TransportException.NextStep;
+import io.fizeau.transports.link.namespace.Command;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.NetworkChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs sockperf's ping-pong test on loopback, with both ends spinning on non-blocking sockets. Immutable.
+ *
+ * @param program the executable.
+ * @param placement the CPUs of client and server.
+ */
+record Sockperf(Path program, CpuPlacement placement) {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final Pattern MEDIAN = Pattern.compile("percentile 50\\.0+ =\\s*(\\d+\\.\\d+)");
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Ends the spinning server even if this JVM is killed. */
+    private static final String SERVER_LIFETIME = "30s";
+
+    /** A protocol that sockperf measures. */
+    enum Protocol {
+        TCP,
+        UDP
+    }
+
+    /**
+     * Measures the median full RTT in microseconds. Blocks for the duration plus about two seconds, and ends both processes.
+     *
+     * @throws TransportException if sockperf fails or reports no median.
+     */
+    double medianRttUs(final Protocol protocol, final int messageBytes, final Duration duration) {
+        final CpuSet allowed = CpuAffinity.allowed();
+        try {
+            final int port = freePort(protocol);
+            final List<String> serverCommand = new ArrayList<>(List.of("timeout", SERVER_LIFETIME));
+            serverCommand.addAll(command("server", protocol, port));
+            final List<String> clientCommand = command("ping-pong", protocol, port);
+            // Without --full-rtt, sockperf reports half the RTT. With --no-rdtsc, it uses the JVM's clock.
+            clientCommand.addAll(List.of(
+                    "--full-rtt", "--no-rdtsc", "--msg-size=" + messageBytes, "--time=" + duration.toSeconds()));
+
+            pin(CpuSet.of(placement.server(), allowed));
+            final Process server = new ProcessBuilder(serverCommand)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try {
+                pin(CpuSet.of(placement.client(), allowed));
+                awaitBound(server, protocol, port);
+                return parseMedianUs(Command.must(clientCommand));
+            } finally {
+                Children.end(server);
+            }
+        } catch (final IOException e) {
+            throw new TransportException(NextStep.FAIL_RUN, "cannot run sockperf: " + e.getMessage(), e);
+        } finally {
+            CpuAffinity.set(allowed);
+        }
+    }
+
+    /** Extracts the median from a client's report. The exit status is 0 even if there is none. */
+    static double parseMedianUs(final String report) {
+        final Matcher median = MEDIAN.matcher(report);
+        if (!median.find()) {
+            throw new TransportException(
+                    NextStep.FAIL_RUN,
+                    "sockperf reported no median: " + report.strip().lines().reduce("", (previous, last) -> last));
+        }
+        return Double.parseDouble(median.group(1));
+    }
+
+    private List<String> command(final String mode, final Protocol protocol, final int port) {
+        final List<String> command = new ArrayList<>(
+                List.of(program.toString(), mode, "--ip=" + LOOPBACK, "--port=" + port, "--nonblocked"));
+        if (protocol == Protocol.TCP) {
+            command.add("--tcp");
+        }
+        return command;
+    }
+
+    /** Pins the calling thread, whose CPU affinity the next child process inherits. */
+    private static void pin(final CpuSet cpus) throws IOException {
+        final String error = CpuAffinity.set(cpus);
+        if (!error.isEmpty()) {
+            throw new IOException(error);
+        }
+    }
+
+    private static int freePort(final Protocol protocol) throws IOException {
+        try (NetworkChannel channel = protocol == Protocol.TCP ? ServerSocketChannel.open() : DatagramChannel.open()) {
+            return ((InetSocketAddress) channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                            .getLocalAddress())
+                    .getPort();
+        }
+    }
+
+    private static void awaitBound(final Process server, final Protocol protocol, final int port) throws IOException {
+        final Path sockets = Path.of("/proc/net", protocol.name().toLowerCase(Locale.ROOT));
+        final String unconnectedSocket = String.format(Locale.ROOT, ":%04X 00000000:0000", port);
+        final long startNs = System.nanoTime();
+        while (!Files.readString(sockets).contains(unconnectedSocket)) {
+            if (!server.isAlive() || System.nanoTime() - startNs > START_TIMEOUT.toNanos()) {
+                throw new IOException("its server did not bind " + protocol + " port " + port);
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import com.sun.jna.Platform;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.selftest.Outcome.Expectation;
+import io.fizeau.bench.coordinator.selftest.Sockperf.Protocol;
+import io.fizeau.bench.jmh.LatencyFigures;
+import io.fizeau.transports.link.namespace.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Compares the raw closed-loop p50 with sockperf's, at the same message size, CPU affinity and wait strategy. Uses the median ratio
+ * of interleaved pairs, because core-to-core latency can change between runs. Stateless.
+ */
+final class SockperfCrossCheck extends SelfTest {
+    private static final int PAIRS = 5;
+    private static final int MESSAGE_BYTES = 32;
+    private static final Duration DURATION = Duration.ofSeconds(2);
+    private static final Duration PAIR_DURATION = Duration.ofSeconds(10);
+    /** Covers the JDK's socket layer, framing, and the checksum of {@code udp}. */
+    private static final double TOLERANCE_PERCENT = 25;
+
+    private static final double NS_PER_US = 1e3;
+
+    private final String program;
+    private final Protocol protocol;
+    private final String transport;
+
+    SockperfCrossCheck(final String program, final Protocol protocol, final String transport) {
+        super(
+                "sockperf-" + protocol.name().toLowerCase(Locale.ROOT),
+                "RTT of " + transport + " compared with sockperf",
+                PAIR_DURATION.multipliedBy(PAIRS));
+        this.program = program;
+        this.protocol = protocol;
+        this.transport = transport;
+    }
+
+    @Override
+    public List<Outcome> run(final SelfTestRunner runner) {
+        final String metric = "raw p50 RTT, " + transport + " / sockperf";
+        final Optional<Path> executable = Command.find(program);
+        if (executable.isEmpty()) {
+            return List.of(Outcome.skipped(name(), metric, program + " is not installed (Debian package: sockperf)"));
+        }
+        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed());
+        if (placement.server().isEmpty() || !Platform.isLinux()) {
+            return List.of(Outcome.skipped(name(), metric, "requires Linux and two cores"));
+        }
+        final Sockperf sockperf = new Sockperf(executable.get(), placement);
+        final double[] fizeauUs = new double[PAIRS];
+        final double[] sockperfUs = new double[PAIRS];
+        for (int pair = 0; pair < PAIRS; pair++) {
+            // Alternating the order cancels drift.
+            final boolean isFizeauFirst = pair % 2 == 0;
+            if (isFizeauFirst) {
+                fizeauUs[pair] = medianRttUs(runner);
+            }
+            sockperfUs[pair] = sockperf.medianRttUs(protocol, MESSAGE_BYTES, DURATION);
+            if (!isFizeauFirst) {
+                fizeauUs[pair] = medianRttUs(runner);
+            }
+        }
+        return List.of(judge(metric, fizeauUs, sockperfUs));
+    }
+
+    Outcome judge(final String metric, final double[] fizeauUs, final double[] sockperfUs) {
+        final double[] ratios = IntStream.range(0, fizeauUs.length)
+                .mapToDouble(pair -> fizeauUs[pair] / sockperfUs[pair])
+                .sorted()
+                .toArray();
+        final String pairs = IntStream.range(0, fizeauUs.length)
+                .mapToObj(pair -> String.format(Locale.ROOT, "%.2f/%.2f", fizeauUs[pair], sockperfUs[pair]))
+                .collect(Collectors.joining(", ", "pairs in us: ", ""));
+        return Expectation.withinPercent(1, TOLERANCE_PERCENT, "")
+                .judge(name(), metric, ratios[ratios.length / 2], pairs);
+    }
+
+    private double medianRttUs(final SelfTestRunner runner) {
+        final Row row = ForkSeries.closed(transport, 1, "messageBytes=" + MESSAGE_BYTES);
+        return runner.run(ForkSeries.once(name(), row, DURATION, DURATION))
+                        .first(row)
+                        .latency(LatencyFigures.SERVICE)
+                        .percentileNs(50)
+                / NS_PER_US;
+    }
+}

@@ -1,0 +1,206 @@
+package io.fizeau.bench.coordinator.selftest.fault;
+
+import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.Transform;
+import io.fizeau.core.layer.TransformLayer;
+import io.fizeau.core.layer.TransformSource;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * A layer that injects pauses, CPU contention or loss at one end of a connection. It is not a built-in layer: the
+ * validation loads it as a plug-in whose class path contains {@link FaultControl#RESOURCE}. Stateless.
+ */
+public final class FaultLayer implements TransformLayer {
+    private static final Option<Action> ACTION =
+            Option.choice("action", Action.class, Action.NONE, "how the sender is delayed");
+    private static final Option<Location> IN = Option.choice("in", Location.class, Location.CLIENT, "the faulty end");
+    private static final Option<Integer> US =
+            Option.integer("us", 0, 0, 1_000_000, "the duration of a spin or sleep in microseconds");
+    private static final Option<Integer> EVERY =
+            Option.integer("every", 0, 0, 1_000_000, "pauses in every nth send; 0 for never");
+    private static final Option<Integer> PERIOD_US = Option.integer(
+            "periodUs",
+            0,
+            0,
+            100_000_000,
+            "pauses in the first send this long after the last pause began; 0 for never");
+    private static final Option<Integer> DROP_EVERY =
+            Option.integer("dropEvery", 0, 0, 1_000_000, "drops every nth received message; 0 for never");
+
+    /** The way in which the sending thread is delayed. */
+    public enum Action {
+        /** No delay. */
+        NONE,
+        /** A send spins on the clock. */
+        SPIN,
+        /** A send spins when a timer has expired, however few messages were sent since the last pause. */
+        TIMER,
+        /** A send parks its thread. */
+        SLEEP,
+        /** A send triggers a full stop-the-world collection. */
+        GC,
+        /** A background thread spins on the sender's CPU for as long as the connection is open. */
+        THREAD
+    }
+
+    /** The end that injects the fault. */
+    public enum Location {
+        /** The connecting end. */
+        CLIENT,
+        /** The accepting end. */
+        SERVER
+    }
+
+    /** Creates the layer; called by the service loader. */
+    public FaultLayer() {}
+
+    @Override
+    public String name() {
+        return "fault";
+    }
+
+    @Override
+    public String description() {
+        return "injects pauses, CPU contention or loss";
+    }
+
+    @Override
+    public List<Option<?>> options() {
+        return List.of(ACTION, IN, US, EVERY, PERIOD_US, DROP_EVERY);
+    }
+
+    @Override
+    public Guarantees guarantees(final Settings settings, final Guarantees below) {
+        final Guarantees guarantees = TransformLayer.super.guarantees(settings, below);
+        return settings.get(DROP_EVERY) == 0 ? guarantees : guarantees.without(Guarantee.RELIABLE);
+    }
+
+    @Override
+    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+        return 0;
+    }
+
+    @Override
+    public TransformSource source(final Settings settings, final Guarantees below) {
+        final FaultControl control = new FaultControl(controlFile());
+        final boolean isInClient = settings.get(IN) == Location.CLIENT;
+        final Settings noFaults = Settings.of(name(), options(), Map.of());
+        return isConnecting -> new Injector(isConnecting == isInClient ? settings : noFaults, control);
+    }
+
+    private static Path controlFile() {
+        try {
+            return Path.of(Objects.requireNonNull(
+                            FaultLayer.class.getResource('/' + FaultControl.RESOURCE), FaultControl.RESOURCE)
+                    .toURI());
+        } catch (final URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static final class Countdown {
+        private final long period;
+        private long remaining; // by the thread of one direction
+
+        Countdown(final int messages) {
+            period = messages == 0 ? Long.MAX_VALUE : (long) messages * FaultControl.THROTTLE_FACTOR;
+            remaining = period;
+        }
+
+        boolean expiresAfter(final int step) {
+            remaining -= step;
+            if (remaining > 0) {
+                return false;
+            }
+            remaining = period;
+            return true;
+        }
+    }
+
+    private static final class Injector implements Transform {
+        private final FaultControl control;
+        private final Action action;
+        private final long pauseNs;
+        private final long periodNs;
+        private long lastPauseNs = System.nanoTime(); // by the sending thread
+        private final Countdown nextPause;
+        private final Countdown nextDrop;
+        private volatile boolean isClosed; // by close
+
+        Injector(final Settings settings, final FaultControl control) {
+            this.control = control;
+            action = settings.get(ACTION);
+            pauseNs = settings.get(US) * 1_000L;
+            periodNs = settings.get(PERIOD_US) * 1_000L;
+            nextPause = new Countdown(settings.get(EVERY));
+            nextDrop = new Countdown(settings.get(DROP_EVERY));
+            if (action == Action.THREAD) {
+                // Like a library's thread, it bypasses the node's factory and inherits its creator's CPU affinity.
+                final Thread thread = new Thread(this::spinUntilClosed, "fault-background");
+                thread.setDaemon(true);
+                thread.start();
+            }
+        }
+
+        @Override
+        public int encode(
+                final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {
+            if (nextPause.expiresAfter(control.step())
+                    || (periodNs > 0 && System.nanoTime() - lastPauseNs >= periodNs)) {
+                pause();
+            }
+            target.putBytes(0, message, offset, length);
+            return length;
+        }
+
+        @Override
+        public Decoded decode(
+                final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
+            message.wrap(encoded, offset, length);
+            return nextDrop.expiresAfter(control.step()) ? Decoded.DROPPED : Decoded.MESSAGE;
+        }
+
+        @Override
+        public String complaint() {
+            return "injected loss";
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
+
+        private void pause() {
+            final long startNs = System.nanoTime();
+            lastPauseNs = startNs;
+            if (action == Action.GC) {
+                System.gc();
+            }
+            long elapsedNs = System.nanoTime() - startNs;
+            while (elapsedNs < pauseNs) {
+                if (action == Action.SLEEP) {
+                    LockSupport.parkNanos(pauseNs - elapsedNs);
+                }
+                elapsedNs = System.nanoTime() - startNs;
+            }
+            control.logPause(elapsedNs);
+        }
+
+        private void spinUntilClosed() {
+            while (!isClosed) {
+                Thread.onSpinWait();
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.fizeau.bench.fork.load;
+
+import io.fizeau.core.random.SplitMix64;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.util.SplittableRandom;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * A send buffer whose payload is incompressible and never repeats. Load generators call {@link #refresh()} after a send,
+ * so that the work overlaps the message's flight and the next send reads from the CPU cache. A ring of pre-generated messages
+ * that exceeds compression windows misses the L2 cache, and costs more. Used by one thread at a time.
+ */
+public final class RandomMessage {
+    private final UnsafeBuffer buffer;
+    private final LongBuffer view;
+    private final int firstWord;
+    private final long[] words;
+    private long refreshCount;
+
+    /**
+     * Allocates a message with a random payload.
+     *
+     * @param messageBytes the length, including the header.
+     * @param headerBytes the length of the header, which the caller writes before each send.
+     */
+    public RandomMessage(final int messageBytes, final int headerBytes) {
+        final int wordCount = (messageBytes + Long.BYTES - 1) / Long.BYTES;
+        final ByteBuffer bytes = ByteBuffer.allocateDirect(wordCount * Long.BYTES);
+        this.buffer = new UnsafeBuffer(bytes, 0, messageBytes);
+        this.view = bytes.duplicate().order(ByteOrder.nativeOrder()).asLongBuffer();
+        this.firstWord = headerBytes / Long.BYTES;
+        this.words =
+                new SplittableRandom(messageBytes).longs(wordCount - firstWord).toArray();
+        refresh();
+    }
+
+    /** Returns the buffer, which is always the same one. The message starts at offset 0. */
+    public UnsafeBuffer buffer() {
+        return buffer;
+    }
+
+    /** Replaces the payload. May overwrite the end of an unaligned header. Does not allocate. */
+    public void refresh() {
+        if (words.length == 0) {
+            return;
+        }
+        // C2 vectorises this loop over an array, but not a loop over the buffer.
+        final long increment = SplitMix64.mix(refreshCount++);
+        for (int i = 0; i < words.length; i++) {
+            words[i] += increment;
+        }
+        view.put(firstWord, words);
+    }
+}

@@ -1,5 +1,0 @@
-/** The loads that need many connections, or new ones all the time: setting up, echoing on thousands, one to many. */
-@NullMarked
-package io.fizeau.bench.load.many;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shows a person how far a run has come. */
-@NullMarked
-package io.fizeau.bench.progress;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs the rounds of a run: its forks, their build and their order; also those of another build. */
-@NullMarked
-package io.fizeau.bench.runner;
-
-import org.jspecify.annotations.NullMarked;

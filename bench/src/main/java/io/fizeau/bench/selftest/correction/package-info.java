@@ -1,5 +1,0 @@
-/** The cases, known percentiles and results that validate stall correction. */
-@NullMarked
-package io.fizeau.bench.selftest.correction;
-
-import org.jspecify.annotations.NullMarked;

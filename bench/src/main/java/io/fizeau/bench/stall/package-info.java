@@ -1,5 +1,0 @@
-/** Detection of host stalls, and bounds on the latency without them; see {@code docs/stall-correction.md}. */
-@NullMarked
-package io.fizeau.bench.stall;
-
-import org.jspecify.annotations.NullMarked;

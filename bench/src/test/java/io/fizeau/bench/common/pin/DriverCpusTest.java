@@ -1,0 +1,60 @@
+package io.fizeau.bench.common.pin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DriverCpusTest {
+    private static final ThreadRole SENDER = new ThreadRole("sender", ThreadRole.Kind.DRIVER, true);
+    private static final ThreadRole CONDUCTOR = new ThreadRole("conductor", ThreadRole.Kind.HOUSEKEEPING, false);
+    private static final CpuSet EIGHT = CpuSet.parse("0-7");
+
+    @Test
+    void shouldGiveBothEndsDisjointCpusAndUseTheSiblingsOfMeasuringThreadsLast() {
+        final CpuPlacement placement = new CpuPlacement(OptionalInt.of(1), OptionalInt.of(2));
+        final IntFunction<CpuSet> smt = cpu -> CpuSet.of(cpu % 4, cpu % 4 + 4);
+
+        assertThat(placement.spare(true, EIGHT, CpuSet::of)).containsExactly(3, 5, 7);
+        assertThat(placement.spare(false, EIGHT, CpuSet::of)).containsExactly(4, 6, 0);
+        assertThat(placement.spare(true, EIGHT, smt)).containsExactly(3, 4, 5);
+        assertThat(placement.spare(false, EIGHT, smt)).containsExactly(0, 7, 6);
+    }
+
+    @Test
+    void shouldNeverPinTwoDriverThreadsToOneCpu() {
+        final DriverCpus cpus = new DriverCpus(List.of(3, 5, 7), EIGHT);
+
+        assertThat(Stream.of(CONDUCTOR, SENDER, SENDER, SENDER).map(cpus::acquire))
+                .containsExactly(CpuSet.of(7), CpuSet.of(3), CpuSet.of(5), EIGHT);
+    }
+
+    @Test
+    void shouldPinADriverThreadAndReuseItsCpuWhenItEnds() throws InterruptedException {
+        final CpuSet allowed = CpuAffinity.allowed();
+        assumeTrue(allowed.size() > 1 && CpuAffinity.set(allowed).isEmpty());
+        final int spare = allowed.get(1);
+        final NodeContext context = new NodeContext(
+                "test",
+                new PinnedThreads("test", CpuSet.of(allowed.get(0)), new DriverCpus(List.of(spare), allowed)),
+                error -> {});
+        final List<CpuSet> affinities = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            final Thread thread = context.threads(SENDER)
+                    .newThread(() -> affinities.add(CpuSet.parse(
+                            HostFiles.ofThisHost().field("/proc/thread-self/status", "Cpus_allowed_list"))));
+            thread.start();
+            thread.join();
+        }
+
+        assertThat(affinities).containsExactly(CpuSet.of(spare), CpuSet.of(spare));
+    }
+}

@@ -1,0 +1,52 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.cli.ExitStatus;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The result of a command with {@code --dry-run}, executed in this JVM. */
+record DryRun(int status, String out, String err) {
+    static DryRun of(Path home, List<String> arguments) {
+        List<String> words = new ArrayList<>(arguments);
+        words.add(1, "--dry-run");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        PrintStream originalErr = System.err;
+        System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
+        try {
+            Terminal terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), false, 120);
+            int status = FizeauCommand.execute(new LaunchSettings(home, terminal, words));
+            return new DryRun(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        } finally {
+            System.setErr(originalErr);
+            System.clearProperty(PluginLoader.PROPERTY);
+        }
+    }
+
+    static DryRun of(Path home, String... arguments) {
+        return of(home, List.of(arguments));
+    }
+
+    /** Returns the plan, and fails if the command was rejected. */
+    String plan() {
+        assertThat(status).as(err).isZero();
+        return out;
+    }
+
+    /** Returns the error line, and fails unless the command was rejected before it printed a plan. */
+    String error() {
+        assertThat(status).as(out + err).isEqualTo(ExitStatus.BAD_INPUT);
+        assertThat(out).isEmpty();
+        assertThat(err.strip()).hasLineCount(1);
+        return err.strip();
+    }
+}

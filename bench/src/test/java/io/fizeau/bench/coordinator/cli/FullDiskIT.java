@@ -1,0 +1,86 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A run whose folder is on a disk of a megabyte that somebody else fills up. */
+@Timeout(300)
+class FullDiskIT {
+    private static final String MOUNT = "mount -t tmpfs -o size=1m tmpfs results/runs && ";
+
+    /** Fills the disk once the first fork is kept, and takes the run folder away from it at the end. */
+    private static final String FILL_AND_RUN = MOUNT
+            + "{ until [ -s results/runs/*/jmh.json ]; do sleep 0.05; done; cat /dev/zero >results/runs/filler; } 2>&1 & "
+            + "\"$@\"; status=$?; rm results/runs/filler; cp -r results/runs/* kept; exit $status";
+
+    private static final String RUN_ON_FULL_DISK = MOUNT + "head -c 900000 /dev/zero >results/runs/filler; \"$@\"";
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void needNamespaces() throws IOException, InterruptedException {
+        Files.createDirectories(home.resolve("results/runs"));
+        assumeTrue(
+                inNamespace(MOUNT + "true", List.of()).start().waitFor() == 0,
+                "this user may not mount a file system in a namespace of its own");
+    }
+
+    @Test
+    void shouldKeepWhatWasMeasuredAndSayWhyItStopped() throws IOException, InterruptedException {
+        try (FizeauProcess fizeau = FizeauProcess.start(home, command -> inNamespace(FILL_AND_RUN, command), run())) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(4);
+            assertThat(fizeau.out()).contains("INCOMPLETE: cannot write ", "No space left on device");
+        }
+        Path kept = home.resolve("kept");
+        JsonNode manifest =
+                new ObjectMapper().readTree(kept.resolve("manifest.json").toFile());
+        assertThat(manifest.get("complete").asBoolean()).isFalse();
+        assertThat(manifest.get("incompleteReason").asText())
+                .matches("stopped after \\d+ of 50 forks: cannot write .*: No space left on device");
+        assertThat(manifest.get("forks"))
+                .hasSizeGreaterThanOrEqualTo(2)
+                .allSatisfy(fork -> assertThat(new ObjectMapper()
+                                .readTree(
+                                        kept.resolve(fork.get("file").asText()).toFile()))
+                        .hasSize(1));
+        try (Stream<Path> files = Files.walk(kept)) {
+            assertThat(files).noneMatch(file -> file.toString().endsWith(".tmp"));
+        }
+    }
+
+    @Test
+    void shouldNotStartOnAFullDisk() throws IOException, InterruptedException {
+        try (FizeauProcess fizeau =
+                FizeauProcess.start(home, command -> inNamespace(RUN_ON_FULL_DISK, command), run())) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(4);
+            assertThat(fizeau.err()).contains("KiB left; free some space, or choose another place with --out");
+        }
+    }
+
+    private String[] run() throws IOException {
+        String plugin = PluginJar.of(home, PluginJar.Plugged.class).toString();
+        return ("run --plugin " + plugin + " --transports plugged --suites TinyBenchmark.counted --rounds 50"
+                        + " --profile standard --skip-tck -- -w 20ms -r 20ms")
+                .split(" ");
+    }
+
+    private ProcessBuilder inNamespace(String script, List<String> command) {
+        List<String> all = new ArrayList<>(List.of("unshare", "-rm", "sh", "-c", script, "sh"));
+        all.addAll(command);
+        return new ProcessBuilder(all).directory(home.toFile());
+    }
+}

@@ -1,0 +1,153 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launcher in a temporary release directory, whose main class prints how it was started. */
+@Timeout(120)
+class LauncherIT {
+    private static final String ANOTHER_USER = "54321";
+    private static final String FAKE_MAIN = """
+            package io.fizeau.bench.coordinator.cli;
+
+            public class FizeauCommand {
+                public static void main(String[] arguments) {
+                    System.out.println("home " + System.getProperty("user.home"));
+                    System.out.println("caches " + System.getenv("XDG_CACHE_HOME"));
+                    System.out.println("tree exists " + new java.io.File(System.getProperty("fizeau.home")).exists());
+                    System.out.println(java.lang.management.ManagementFactory.getRuntimeMXBean().getInputArguments());
+                }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void makeTree() throws IOException, InterruptedException {
+        Path tree = Files.createDirectories(directory.resolve("tree"));
+        Files.copy(Path.of("..", "fizeau").toAbsolutePath(), tree.resolve("fizeau"));
+        Files.copy(
+                Path.of("..", "config", "jvm-options"),
+                Files.createDirectory(tree.resolve("config")).resolve("jvm-options"));
+        Path source = Files.writeString(directory.resolve("FizeauCommand.java"), FAKE_MAIN);
+        String classes = directory.resolve("classes").toString();
+        Path jar = Files.createDirectory(tree.resolve("lib")).resolve("benchmarks.jar");
+        runTool("javac", "-proc:none", "-d", classes, source.toString());
+        runTool("jar", "--create", "--file", jar.toString(), "-C", classes, ".");
+        Files.copy(jar, jar.resolveSibling("results.jar"));
+        // Another user has to get there.
+        sh(Map.of(), "chmod -R a+rX . && chmod a+x tree/fizeau");
+    }
+
+    private static void runTool(String name, String... arguments) {
+        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
+    }
+
+    @Test
+    void shouldFindDuckDbWithTheRealJars() throws IOException, InterruptedException {
+        Ended ended = sh(Map.of("SOURCES", Path.of("..").toAbsolutePath().toString()), """
+                ln -sf "$SOURCES/bench/target/benchmarks.jar" "$SOURCES/results/target/results.jar" tree/lib &&
+                tree/fizeau export "$SOURCES/results/reference/before.zip" &&
+                tree/fizeau query --format csv 'select count(*) as n from runs'
+                """);
+
+        assertThat(ended.out()).as(ended.err()).endsWith("n\r\n1\r\n");
+    }
+
+    @Test
+    void shouldRunInAPathWithAnAccentWhateverTheLocale() throws IOException, InterruptedException {
+        assumeTrue(
+                sh(Map.of("LC_ALL", "C.UTF-8"), "locale charmap").out().contains("UTF-8"),
+                "this system has no locale C.UTF-8");
+
+        Ended ended = sh(Map.of("LC_ALL", "C"), "tree=$(printf 'f\\303\\251') && mv tree $tree && $tree/fizeau show");
+
+        assertThat(ended.out()).contains("tree exists true");
+        assertThat(ended.status()).as(ended.err()).isZero();
+    }
+
+    @Test
+    void shouldSayThatJavaDoesNotStartAndWhy() throws IOException, InterruptedException {
+        Ended ended = sh(Map.of("JAVA_TOOL_OPTIONS", "-Dnothing=1"), "ulimit -v 1000000 && tree/fizeau show");
+
+        assertThat(ended.err())
+                .contains("does not start: ", "ulimit -v is 1000000 KiB")
+                .doesNotContain("was found", "Picked up");
+        assertThat(ended.status()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "sweep", "serve", "doctor", "check"})
+    void shouldSetNoTuningFlagsForACommandThatMeasures(String command) throws IOException, InterruptedException {
+        Ended ended = sh(Map.of(), "tree/fizeau " + command);
+
+        assertThat(ended.out()).as(ended.err()).contains("--add-opens").doesNotContain(" -X");
+    }
+
+    @Test
+    void shouldTuneAReadingCommandForStartUp() throws IOException, InterruptedException {
+        assertThat(sh(Map.of(), "tree/fizeau show").out()).contains("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    }
+
+    @Test
+    void shouldLeaveTheCollectorToAUserWhoChoosesOneForEveryJava() throws IOException, InterruptedException {
+        Ended ended = sh(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC"), "tree/fizeau show");
+
+        assertThat(ended.status()).as(ended.out() + ended.err()).isZero();
+    }
+
+    @Test
+    void shouldKeepCachesInTheHomeOfAUserWhomTheSystemDoesNotKnow() throws IOException, InterruptedException {
+        String user = "setpriv --reuid=" + ANOTHER_USER + " --regid=" + ANOTHER_USER + " --clear-groups ";
+        assumeTrue(sh(Map.of(), user + "true").status() == 0, "needs root and setpriv, to become another user");
+        assumeTrue(sh(Map.of(), "id -un " + ANOTHER_USER).status() != 0, "there is a user " + ANOTHER_USER);
+        Path home = Files.createDirectory(directory.resolve("home"));
+        sh(Map.of(), "chmod 777 home");
+
+        Ended ended = sh(Map.of("HOME", home.toString()), user + "tree/fizeau show");
+
+        assertThat(ended.out()).as(ended.err()).contains("home " + home + "\n", "caches " + home + "/.cache\n");
+    }
+
+    private Ended sh(Map<String, String> environment, String script) throws IOException, InterruptedException {
+        Path out = Files.createTempFile("launcher", ".out");
+        Path err = Files.createTempFile("launcher", ".err");
+        try {
+            ProcessBuilder builder = new ProcessBuilder(List.of("sh", "-c", script))
+                    .directory(directory.toFile())
+                    .redirectOutput(out.toFile())
+                    .redirectError(err.toFile());
+            builder.environment().keySet().removeAll(List.of("LC_ALL", "XDG_CACHE_HOME", "JAVA_TOOL_OPTIONS"));
+            builder.environment().put("FIZEAU_JAVA", System.getProperty("java.home"));
+            builder.environment().putAll(environment);
+            int status = builder.start().waitFor();
+            return new Ended(status, text(out), text(err));
+        } finally {
+            Files.delete(out);
+            Files.delete(err);
+        }
+    }
+
+    private static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    /** How a command ended, and what it said. */
+    private record Ended(int status, String out, String err) {}
+}

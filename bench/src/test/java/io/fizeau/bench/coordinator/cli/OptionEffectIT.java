@@ -1,0 +1,214 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** For every suite and option, the plan changes or validation rejects the combination. */
+@Timeout(120)
+class OptionEffectIT {
+    /** A value of each key that differs from its default. */
+    private static final Map<String, String> VALUES = Map.ofEntries(
+            Map.entry("transports", "arq-selective?window=7"),
+            Map.entry("sizes", "77"),
+            Map.entry("rates", "333"),
+            Map.entry("impair", "delay=7ms"),
+            Map.entry("link", "udp-proxy"),
+            Map.entry("against", "self"),
+            Map.entry("plugin", "PLUGIN"),
+            Map.entry("java", "JDK"),
+            Map.entry("jvmArgs", "-XX:+UseG1GC"),
+            Map.entry("server", "thread"),
+            Map.entry("serverManifest", "MANIFEST"),
+            Map.entry("hosts", "localhost,box2"),
+            Map.entry("via", "srun"),
+            Map.entry("slurm", "3"),
+            Map.entry("nodes", "5"),
+            Map.entry("sbatch", "--partition=net"),
+            Map.entry("seed", "77"),
+            Map.entry("skipTck", "true"),
+            Map.entry("label", "mine"),
+            Map.entry("redact", "true"),
+            Map.entry("suites", "batch,throughput"),
+            Map.entry("baseline", "tcp-nio"),
+            Map.entry("profile", "standard"),
+            Map.entry("rounds", "9"),
+            Map.entry("timeLimit", "7m"),
+            Map.entry("noSlices", "true"),
+            Map.entry("failOnRegression", "true"),
+            Map.entry("allowUndecided", "true"),
+            Map.entry("metric", "p99.9"),
+            Map.entry("threshold", "7%"),
+            Map.entry("strict", "true"),
+            Map.entry("trace", "true"),
+            Map.entry("slo", "p99=1ms"),
+            Map.entry("from", "3k"),
+            Map.entry("arrivals", "poisson"),
+            Map.entry("precision", "9%"),
+            Map.entry("time", "3s"));
+
+    /** Options that must show in every row, because the whole run is labelled with them. */
+    private static final Map<String, String> IN_EVERY_ROW = Map.of("impair", "delay=7ms", "against", "[");
+
+    /** Options that must show in at least one row. */
+    private static final Map<String, String> IN_SOME_ROW =
+            Map.of("transports", "window=7", "sizes", "77 B", "rates", "333/s", "plugin", "plugged");
+
+    @TempDir
+    Path home;
+
+    static Stream<Arguments> commands() {
+        return Stream.concat(
+                Suites.installed().stream()
+                        .map(Suite::label)
+                        .distinct()
+                        .map(label -> Arguments.of("run", Map.of("seed", "1", "suites", label))),
+                Stream.of(Arguments.of("sweep", Map.of("seed", "1"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void shouldChangeThePlanOrRejectTheOption(String command, Map<String, String> base) throws IOException {
+        Map<String, OptionSpec> keys = ExperimentFile.keys(FizeauCommand.commandLine(LaunchSettings.fromSystem())
+                .getSubcommands()
+                .get(command)
+                .getCommandSpec());
+        assertThat(VALUES.keySet()).as("add a sample value for the new option").containsAll(keys.keySet());
+        DryRun without = dryRun(command, base, keys);
+        assumeTrue(without.status() == 0 || !without.err().contains("no link can"), without.err());
+
+        for (String key : keys.keySet()) {
+            Map<String, String> options = new HashMap<>(base);
+            options.put(key, sample(key));
+            DryRun with = dryRun(command, options, keys);
+            if (with.status() != 0) {
+                assertThat(with.error()).as(key).doesNotContain("internal error", "Unknown option");
+                continue;
+            }
+            assertThat(with.plan()).as(key + " has no effect").isNotEqualTo(without.plan());
+            List<String> rows = with.plan()
+                    .lines()
+                    .filter(line -> line.matches("  \\S+  \\S.*"))
+                    .toList();
+            if (IN_EVERY_ROW.containsKey(key)) {
+                assertThat(rows).as(key).isNotEmpty().allMatch(row -> row.contains(IN_EVERY_ROW.get(key)));
+            }
+            if (IN_SOME_ROW.containsKey(key)) {
+                assertThat(rows).as(key).anyMatch(row -> row.contains(IN_SOME_ROW.get(key)));
+            }
+        }
+    }
+
+    private String sample(String key) throws IOException {
+        return switch (VALUES.get(key)) {
+            case "PLUGIN" -> PluginJar.of(home, PluginJar.Plugged.class).toString();
+            case "JDK" -> Integer.toString(Runtime.version().feature());
+            case "MANIFEST" ->
+                Files.writeString(home.resolve("server.json"), "{\"schema\": \"fizeau.far/1\"}")
+                        .toString();
+            default -> VALUES.get(key);
+        };
+    }
+
+    private DryRun dryRun(String command, Map<String, String> options, Map<String, OptionSpec> keys) {
+        List<String> words = new ArrayList<>(List.of(command));
+        options.forEach((key, value) -> words.add(keys.get(key).longestName() + '=' + value));
+        return DryRun.of(home, words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--suites balancing --server thread | --server thread does not apply to suite balancing",
+                "--suites roundtrip,balancing --server thread | does not apply to suite balancing",
+                "--suites codecs --sizes 64 | --sizes does not apply to the selected suites (codecs)",
+                "--suites ConnectionBenchmark.fannedOut --rates 1k | --rates does not apply",
+                "--suites losses --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
+                "--suites losses --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
+                "--hosts localhost,b --server thread | cannot be combined with --hosts",
+                "--suites failover --hosts localhost,b | runs on one host",
+                "--suites baseline --transports tcp-nio | --transports does not apply",
+                "--transports tcp-nio,shm --hosts localhost,b | shm cannot be measured",
+                "--suites security --transports tcp-nio | overhead of TLS or a layer",
+                "--transports tcp-nio --trace | --trace has no effect",
+                "--transports tcp-nio,uds --baseline shm | select one of tcp-nio, uds",
+                "--transports tcp-nio --fail-on-regression | needs something to compare",
+                "--against self --rounds 2 --fail-on-regression | needs at least 4 rounds",
+                "--transports aeron-udp --jvm-args -Daeron.mtu.length=8192 | as in aeron-udp?mtu=",
+                "--against self --suites roundtrip,throughput --metric p99.9 | selects nothing of suite throughput",
+                "--against self --metric p50,p98 | p98 is not one of p50",
+                "--suites batch -- -opi 1000 | -opi is not supported",
+                "--transports tcp-nio -- -ptransport=udp | each with a separate value",
+                "--transports tcp-nio --server 127.0.0.1:4000 --jvm-args -Xint | would not reach that server",
+                "--suites compression --transports arq-selective | needs a TCP-based transport",
+                "--slurm 2 --tranports tcp-nio | --transports",
+                "--slurm 2 --transports tcp-noi | tcp-noi",
+            })
+    void shouldNameTheReason(String arguments, String reason) {
+        assertThat(DryRun.of(home, ("run " + arguments).split(" ")).error()).contains(reason);
+    }
+
+    @Test
+    void shouldMeasureConsensusOverTheSelectedTransports() {
+        assertThat(DryRun.of(home, "run", "--suites", "consensus", "--transports", "tcp-nio,arq-selective")
+                        .plan())
+                .contains(
+                        "  tcp-nio commit",
+                        "  tcp-nio+raft commit",
+                        "  tcp-nio+multi-paxos commit",
+                        "  arq-selective commit",
+                        "  arq-selective+raft commit",
+                        "  arq-selective+multi-paxos commit");
+    }
+
+    @Test
+    void shouldMeasureOnlyThePluginAgainstItsOtherVersion() throws IOException {
+        String plan = DryRun.of(
+                        home,
+                        "run",
+                        "--plugin=" + PluginJar.of(home, PluginJar.Plugged.class),
+                        "--against=" + PluginJar.of(home, PluginJar.Older.class))
+                .plan();
+
+        assertThat(plan.lines().filter(line -> line.startsWith("  ")))
+                .hasSize(6)
+                .allMatch(row -> row.matches(".*  plugged \\[(base|candidate)] .*"));
+    }
+
+    @Test
+    void shouldRejectAProjectWhoseClassesAreOlderThanItsSources() throws IOException {
+        Path project = Files.createDirectories(home.resolve("project/target/classes"))
+                .getParent()
+                .getParent();
+        Files.writeString(project.resolve("pom.xml"), "<project/>");
+        Path jar = PluginJar.of(project.resolve("target"), PluginJar.Plugged.class);
+        Path source = Files.createDirectories(project.resolve("src/main/java")).resolve("Wire.java");
+        Files.writeString(source, "");
+        Files.setLastModifiedTime(source, FileTime.fromMillis(jar.toFile().lastModified() + 5_000));
+
+        for (Path plugin : List.of(project, jar)) {
+            assertThat(DryRun.of(home, "run", "--plugin=" + plugin).error()).contains("out of date: Wire.java");
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.Layer;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Plug-ins made of copies of this test's classes: so a plug-in may bring libraries that Fizeau has too. */
+class PluginsTest {
+    private static final NodeContext CONTEXT = NodeContext.named("test", error -> {});
+
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldTakeWhatThePluginBringsBeforeWhatFizeauHas() throws IOException {
+        Transports transports = load(jars(MarkLayer.class, Library.class));
+
+        Layer layer = Objects.requireNonNull(transports.layers().get("mark"));
+        assertThat(layer.getClass()).isNotEqualTo(MarkLayer.class);
+        // The built-in ones are there once, though the loader of the plug-in sees them too.
+        assertThat(transports.transports()).containsKey("tcp-nio");
+        assertThat(layer.description())
+                .isEqualTo("with a library of " + layer.getClass().getClassLoader());
+    }
+
+    @Test
+    void shouldBeTheContextClassLoaderOfWhatThePluginStarts() throws IOException {
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+
+        load(jars(MarkLayer.class, Library.class))
+                .resolve("inproc+mark")
+                .open(CONTEXT)
+                .close();
+
+        assertThat(Thread.currentThread().getContextClassLoader()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldSayWhichClassIsMissing() throws IOException {
+        Path jars = jars(MarkLayer.class, Library.class);
+        // A class that neither the plug-in nor Fizeau has, as a library that was forgotten.
+        Path layer = jars.resolve(file(MarkLayer.class));
+        byte[] bytes = Files.readAllBytes(layer);
+        String text = new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1);
+        Files.write(
+                layer,
+                text.replace("PluginsTest$Library", "PluginsTest$Missing")
+                        .getBytes(java.nio.charset.StandardCharsets.ISO_8859_1));
+
+        assertThatThrownBy(() -> load(jars).resolve("inproc+mark").open(CONTEXT))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContaining("needs the class " + PluginsTest.class.getName() + "$Missing")
+                .hasMessageContaining("give --plugin a folder");
+    }
+
+    private static Transports load(Path classes) {
+        return Plugin.load(List.of(Plugin.find(classes.toString())));
+    }
+
+    /** A folder of classes, the first of which is the provider. */
+    private Path jars(Class<?>... classes) throws IOException {
+        for (Class<?> type : classes) {
+            Path copy = home.resolve(file(type));
+            Files.createDirectories(copy.getParent());
+            try (InputStream in = Objects.requireNonNull(type.getClassLoader().getResourceAsStream(file(type)))) {
+                Files.copy(in, copy);
+            }
+        }
+        Path services = Files.createDirectories(home.resolve("META-INF/services"));
+        Files.writeString(services.resolve(Layer.class.getName()), classes[0].getName());
+        return home;
+    }
+
+    private static String file(Class<?> type) {
+        return type.getName().replace('.', '/') + ".class";
+    }
+
+    /** What a plug-in depends on. */
+    public static final class Library {
+        private Library() {}
+
+        static ClassLoader loader() {
+            return Library.class.getClassLoader();
+        }
+    }
+
+    /** Does nothing but look at class loaders. */
+    public static final class MarkLayer implements Layer {
+        @Override
+        public String name() {
+            return "mark";
+        }
+
+        @Override
+        public String description() {
+            return "with a library of " + Library.loader();
+        }
+
+        @Override
+        public Guarantees guarantees(Settings settings, Guarantees below) {
+            return below;
+        }
+
+        @Override
+        public Node wrap(Settings settings, Guarantees promised, Node below, NodeContext context) {
+            CompletableFuture<ClassLoader> seen = new CompletableFuture<>();
+            context.threads()
+                    .newThread(() -> seen.complete(Thread.currentThread().getContextClassLoader()))
+                    .start();
+            if (Thread.currentThread().getContextClassLoader() != Library.loader() || seen.join() != Library.loader()) {
+                throw new IllegalStateException("the libraries of this layer will not find their parts");
+            }
+            return below;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.LaunchSettings.UserIdentity;
+import io.fizeau.bench.coordinator.plan.ServerPlace;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RedactOptionTest {
+    private static final UserIdentity NO_USER = new UserIdentity("", "");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1:4000", "aeron:udp?endpoint=127.0.0.1:4000#1"})
+    void shouldLeaveOutTheNameOfAFarHostThatWasNamedByANumber(final String server) {
+        final Redaction redaction = PreparedRun.redaction(
+                List.of("here.example.net"),
+                new ServerPlace(server),
+                "{\"schema\": \"fizeau.far/1\", \"host\": {\"hostName\": \"atlas.example.org\"}}",
+                NO_USER);
+        assertThat(redaction.text("atlas, atlas.example.org at 127.0.0.1, and here, here.example.net"))
+                .isEqualTo("<host>, <host> at <host>, and <host>, <host>");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"process", "/tmp/socket"})
+    void shouldLeaveOutThisHostAloneWhereThereIsNoOther(final String server) {
+        final Redaction redaction =
+                PreparedRun.redaction(List.of("here", "unavailable: why"), new ServerPlace(server), "", NO_USER);
+        assertThat(redaction.text("here, 10.1, unavailable")).isEqualTo("<host>, 10.1, unavailable");
+    }
+
+    @Test
+    void shouldRedactTheAddressesAliasesAndAccountOfEveryHost() {
+        final String manifest = """
+                {"name": "bob@lab", "address": "2001:db8:0:0:0:0:0:1%eth0", "aliases": "data.example.org 192.0.2.9",
+                 "userName": "bob", "userHome": "/srv/b"}
+                """;
+        final Redaction redaction =
+                PreparedRun.redaction(List.of(), new ServerPlace("process", List.of(manifest)), "", NO_USER);
+        assertThat(redaction.text("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
+                .isEqualTo("<user>@<host> [<host>]:80 <host> <host> ~/jdk");
+    }
+}

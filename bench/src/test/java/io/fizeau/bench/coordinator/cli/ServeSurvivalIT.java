@@ -1,0 +1,283 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.address.LocalPath;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Connection;
+import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.SendStatus;
+import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.transports.framing.Framing;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a server must outlive, and how it ends where it cannot: greedy clients, a full heap, a pause of its process. */
+@Timeout(300)
+class ServeSurvivalIT {
+    private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on processor \\d+)?, stop with");
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(6);
+    private static final int MESSAGE_BYTES = 1 << 20;
+    private static final int GREEDY_PEERS = 200;
+    private static final int IDLE_PEERS = 2_500;
+    private static final int BOMB_PEERS = 400;
+    private static final int BOMB_BYTES = 1_000_000;
+    private static final String REJECTED = "exceeds what remains of the memory budget";
+    private static final List<String> PAUSED =
+            List.of("aeron-udp", "aeron-udp?driving=own", "aeron-ipc", "arq-selective", "shm", "tcp-nio", "http1");
+    /** What the system says of a process that SIGTERM has ended. */
+    private static final int TERMINATED = 143;
+
+    @TempDir
+    Path home;
+
+    /** Together they send three times as much as the heap holds. */
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp-blocking", "tcp-nio", "uds?wait=block"})
+    void shouldServeOthersWhileUnfinishedMessagesWouldFillItsMemory(String spec)
+            throws IOException, InterruptedException {
+        assertSurvives("-Xmx64m", spec, GREEDY_PEERS, unfinished(), true);
+    }
+
+    /** Each peer sends a decompression bomb: with Zstandard, 58 bytes that expand to 1 MB. */
+    @ParameterizedTest
+    @ValueSource(strings = {"zstd", "deflate"})
+    void shouldServeOthersWhileSmallMessagesWouldFillItsMemory(String layer) throws IOException, InterruptedException {
+        byte[] body = layer.equals("zstd") ? zstdBomb() : deflateBomb();
+        int length = 1 + Integer.BYTES + body.length;
+        ByteBuffer bytes = ByteBuffer.allocate(Framing.INTRODUCTION_BYTES + Framing.HEADER_BYTES + length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(Framing.introduction(MESSAGE_BYTES))
+                .putInt(length)
+                .put((byte) 1)
+                .putInt(BOMB_BYTES)
+                .put(body);
+        assertSurvives("-Xmx256m", "tcp-nio+" + layer, BOMB_PEERS, bytes, true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp-blocking", "tcp-nio+deflate"})
+    void shouldRejectIdlePeersThatWouldFillItsMemory(String spec) throws IOException, InterruptedException {
+        assertSurvives("-Xmx32m", spec, IDLE_PEERS, ByteBuffer.wrap(Framing.introduction(MESSAGE_BYTES)), false);
+    }
+
+    private void assertSurvives(String flag, String spec, int peerCount, ByteBuffer bytes, boolean admitsOthers)
+            throws IOException, InterruptedException {
+        List<SocketChannel> peers = new ArrayList<>();
+        try (FizeauProcess serve = serve(flag, spec)) {
+            Address address = address(serve);
+            for (int i = 0; i < peerCount; i++) {
+                SocketChannel peer = SocketChannel.open(socketAddress(address));
+                peers.add(peer);
+                write(peer, bytes.rewind());
+            }
+            await().atMost(TIMEOUT)
+                    .until(() -> !serve.handle().isAlive() || serve.err().contains(REJECTED));
+            assertThat(serve.err()).contains(REJECTED);
+            if (!admitsOthers) {
+                CloseHelper.closeAll(peers);
+            }
+            assertAnswered(spec, address, serve);
+
+            serve.signal("TERM");
+
+            assertThat(serve.exitStatus()).isEqualTo(TERMINATED);
+        } finally {
+            CloseHelper.closeAll(peers);
+        }
+    }
+
+    /** Returns a frame of eight RLE blocks (RFC 8878). */
+    private static byte[] zstdBomb() {
+        ByteBuffer frame = ByteBuffer.allocate(41)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(0xFD2FB528)
+                .put((byte) 0xA0)
+                .putInt(BOMB_BYTES);
+        for (int i = 0; i < 8; i++) {
+            frame.putInt(((BOMB_BYTES / 8) << 3) | 2 | (i == 7 ? 1 : 0));
+        }
+        return frame.array();
+    }
+
+    private static byte[] deflateBomb() {
+        Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
+        deflater.setInput(new byte[BOMB_BYTES]);
+        deflater.finish();
+        byte[] compressed = new byte[BOMB_BYTES];
+        int length = deflater.deflate(compressed);
+        deflater.end();
+        return Arrays.copyOf(compressed, length);
+    }
+
+    @Test
+    void shouldEndWithAMessageWhenItsHeapIsFull() throws IOException, InterruptedException {
+        Path trigger = home.resolve("leak");
+        try (FizeauProcess serve = FizeauProcess.start(
+                home,
+                command -> {
+                    command.set(command.indexOf(FizeauCommand.class.getName()), LeakingServer.class.getName());
+                    command.add(1, "-Xmx16m");
+                    return new ProcessBuilder(command);
+                },
+                trigger.toString())) {
+            await().atMost(TIMEOUT).until(() -> serve.out().contains("Client:"));
+            Files.createFile(trigger);
+
+            assertThat(serve.exitStatus()).isEqualTo(ExitStatus.FAILED);
+            assertThat(serve.err()).contains("-Xmx");
+        }
+    }
+
+    /** A server that fills its heap outside the budget, as a plug-in might, once the given file exists. */
+    static final class LeakingServer {
+        private static final Queue<byte[]> LEAKED = new ConcurrentLinkedQueue<>();
+
+        private LeakingServer() {}
+
+        public static void main(String[] arguments) {
+            new Thread(() -> {
+                        while (!Files.exists(Path.of(arguments[0]))) {
+                            LockSupport.parkNanos(1_000_000);
+                        }
+                        while (LEAKED.add(new byte[1_024])) {
+                            Thread.onSpinWait();
+                        }
+                    })
+                    .start();
+            FizeauCommand.main(new String[] {"serve", "--transport", "tcp-blocking"});
+        }
+    }
+
+    /** As when a laptop sleeps. They all pause together, because the pause is long. */
+    @Test
+    void shouldServeAgainAfterAPause() throws IOException, InterruptedException {
+        Map<String, FizeauProcess> servers = new LinkedHashMap<>();
+        try {
+            for (String spec : PAUSED) {
+                FizeauProcess serve = serve("-Xmx256m", spec);
+                servers.put(spec, serve);
+                assertAnswered(spec, address(serve), serve);
+            }
+            for (FizeauProcess serve : servers.values()) {
+                serve.signal("STOP");
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+            for (Map.Entry<String, FizeauProcess> paused : servers.entrySet()) {
+                FizeauProcess serve = paused.getValue();
+                serve.signal("CONT");
+
+                assertAnswered(paused.getKey(), address(serve), serve);
+                serve.signal("TERM");
+                assertThat(serve.exitStatus()).isEqualTo(TERMINATED);
+            }
+        } finally {
+            servers.values().forEach(FizeauProcess::close);
+        }
+    }
+
+    private FizeauProcess serve(String flag, String spec) throws IOException {
+        FizeauProcess serve = FizeauProcess.start(home, List.of(flag), "serve", "--transport", spec);
+        await().atMost(TIMEOUT).until(() -> serve.out().contains("Client:"));
+        return serve;
+    }
+
+    /** A client may come while the server is still finding out what happened: then it comes again. */
+    private static void assertAnswered(String spec, Address address, FizeauProcess serve) {
+        long startNs = System.nanoTime();
+        boolean isAnswered = false;
+        while (!isAnswered && System.nanoTime() - startNs < TIMEOUT.toNanos()) {
+            isAnswered = isAnswered(spec, address);
+        }
+        assertThat(isAnswered).as("answered; the server said: %s", serve.err()).isTrue();
+    }
+
+    private static boolean isAnswered(String spec, Address address) {
+        AtomicInteger answers = new AtomicInteger();
+        UnsafeBuffer message = new UnsafeBuffer(new byte[32]);
+        boolean isSent = false;
+        try (Node node = Transports.installed().resolve(spec).open(NodeContext.named("client", error -> {}))) {
+            Connection connection = node.connect(address, (from, buffer, offset, length) -> {
+                answers.incrementAndGet();
+                return Delivery.CONSUMED;
+            });
+            long startNs = System.nanoTime();
+            while (answers.get() == 0
+                    && connection.state() != ConnectionState.CLOSED
+                    && System.nanoTime() - startNs < ANSWER_NS) {
+                node.poll(1);
+                connection.poll(1);
+                if (!isSent) {
+                    isSent = connection.send(message, 0, message.capacity()) == SendStatus.ACCEPTED;
+                    connection.flush();
+                }
+            }
+        }
+        return answers.get() > 0;
+    }
+
+    private static ByteBuffer unfinished() {
+        return ByteBuffer.allocate(Framing.INTRODUCTION_BYTES + Framing.HEADER_BYTES + MESSAGE_BYTES - 1)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(Framing.introduction(MESSAGE_BYTES))
+                .putInt(MESSAGE_BYTES);
+    }
+
+    /** The server may end it at any time. */
+    private static void write(SocketChannel peer, ByteBuffer bytes) {
+        try {
+            while (bytes.hasRemaining()) {
+                peer.write(bytes);
+            }
+        } catch (IOException e) {
+            assertThat(peer.isConnected()).isTrue();
+        }
+    }
+
+    private static SocketAddress socketAddress(Address address) {
+        return address instanceof LocalPath local
+                ? UnixDomainSocketAddress.of(local.path())
+                : ((HostPort) address).resolve();
+    }
+
+    static Address address(FizeauProcess serve) {
+        Matcher matcher = ADDRESS.matcher(serve.out());
+        assertThat(matcher.find()).isTrue();
+        return Address.parse(matcher.group(1));
+    }
+}

@@ -1,0 +1,40 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SlicePlanIT {
+    @TempDir
+    Path home;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--against self --suites roundtrip,throughput | time-sliced: roundtrip, throughput; more rounds until a verdict",
+                "--against self --precision 1% --time-limit 3m | until a precision of 1%, for at most 3 min",
+                "--against self --no-slices                   | not time-sliced (--no-slices)",
+                "--against self --suites openloop --rates 100 | not sliced (the rate is below",
+                "--against self --suites consensus            | not sliced (the suite needs continuous operation)",
+                "--against self --metric p99.9                | not time-sliced (--metric beyond p99)",
+                "--against self -- -prof gc                   | not sliced (-prof",
+                "--against self -- -r 100ms                   | 5 slices of 20 ms",
+                "--transports tcp-nio --suites roundtrip      | not sliced (only one row)",
+                "--against self --suites TinyBenchmark.sampled | not sliced (a plain JMH benchmark)",
+                "--baseline aeron-udp                         | Profile overview",
+                "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): losses",
+                "--link udp-proxy                             | arq-selective offered",
+                "--link udp-proxy                             | no loss recovery, because link udp-proxy cannot drop its packets"
+            })
+    void shouldStateTheMethod(String options, String expected) throws IOException, InterruptedException {
+        try (FizeauProcess fizeau = FizeauProcess.start(home, ("run --dry-run " + options).split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.err()).isZero();
+            assertThat(fizeau.out()).contains(expected);
+        }
+    }
+}

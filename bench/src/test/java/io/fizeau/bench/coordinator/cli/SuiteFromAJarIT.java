@@ -1,0 +1,100 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.suite.SpecBenchmark;
+import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.table.RunTable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A suite is its benchmark class and one descriptor, loaded by {@code --plugin}. */
+@Timeout(300)
+class SuiteFromAJarIT {
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldAppearInTheRunTheTableTheCsvAndTheReport() throws IOException, InterruptedException {
+        String out;
+        try (FizeauProcess fizeau = start(1)) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            out = fizeau.out();
+        }
+        assertThat(out)
+                .contains("1 row,")
+                .containsPattern("summary +Reading a spec string")
+                .containsPattern("inproc +[\\d.]+ (ns|us)");
+
+        // The reader of the folder does not have the jar: the manifest describes the suite.
+        Path folder = runFolder();
+        assertThat(Files.readString(folder.resolve("report.html"))).contains("Reading a spec string");
+        assertThat(OutputFormat.CSV.write(RunTable.of(RunReader.read(folder)), false))
+                .containsPattern("specs,.*inproc,.*,time,")
+                .contains(",characters,");
+    }
+
+    @Test
+    void shouldEndTheRelaunchedCoordinatorIfItsParentIsKilled() throws IOException, InterruptedException {
+        try (FizeauProcess fizeau = start(1_000)) {
+            await().atMost(Duration.ofMinutes(2)).until(() -> fizeau.out().contains("round 1/"));
+            List<ProcessHandle> processes = fizeau.handle().descendants().toList();
+            fizeau.signal("KILL");
+
+            FizeauProcess.assertGone(processes);
+        }
+    }
+
+    private FizeauProcess start(int rounds) throws IOException {
+        return FizeauProcess.start(
+                home,
+                command -> {
+                    // Without the test classes, so that only the plug-in has the suite.
+                    command.set(
+                            command.indexOf("-cp") + 1,
+                            Path.of("target/benchmarks.jar").toAbsolutePath().toString());
+                    return new ProcessBuilder(command);
+                },
+                ("run --plugin " + plugin() + " --transports inproc --skip-tck --rounds " + rounds
+                                + " -- -wi 1 -w 50ms -r 50ms")
+                        .split(" "));
+    }
+
+    private Path plugin() throws IOException {
+        Path classes = LaunchSettings.placeOf(SpecBenchmark.class);
+        Path jar = home.resolve("suite.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+                Stream<Path> files = Files.walk(classes)) {
+            for (Path file : files.filter(
+                            file -> file.toString().matches(".*(SpecBenchmark.*[.]class|SuiteProvider|CompilerHints)"))
+                    .toList()) {
+                out.putNextEntry(new JarEntry(classes.relativize(file).toString()));
+                Files.copy(file, out);
+            }
+            out.putNextEntry(new JarEntry("META-INF/BenchmarkList"));
+            for (String line : Files.readAllLines(classes.resolve("META-INF/BenchmarkList"))) {
+                out.write((line.contains("SpecBenchmark") ? line + '\n' : "").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return jar;
+    }
+
+    private Path runFolder() throws IOException {
+        try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {
+            return runs.findFirst().orElseThrow();
+        }
+    }
+}

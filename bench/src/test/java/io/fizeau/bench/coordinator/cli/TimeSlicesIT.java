@@ -1,0 +1,193 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.jna.Platform;
+import io.fizeau.bench.coordinator.selftest.correction.FaultPlugin;
+import io.fizeau.bench.coordinator.selftest.fault.FaultControl;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.cli.ExitStatus;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.Validity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs time-sliced forks through the command line, and disturbs them from outside. */
+@Timeout(300)
+class TimeSlicesIT {
+    /** Blocking transports leave the CPUs to the tests that run at the same time. */
+    private static final String PAIR = "--transports=tcp-blocking,tcp-nio?wait=select";
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void requireLinux() {
+        assumeTrue(Platform.isLinux(), "time slices need Linux");
+    }
+
+    @Test
+    @Tag("alone") // the load of other tests imitates timer-driven work, and each detection repeats a group
+    void shouldWriteOneIterationPerSliceAndOneHistogramPerFork() throws Exception {
+        try (FizeauProcess fizeau = start("400ms", PAIR, "--suites=roundtrip,throughput", "--rounds=1")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
+            assertThat(fizeau.out()).contains("Method: time-sliced: roundtrip, throughput");
+        }
+
+        // On an overloaded machine, a fork may mistake scheduling delays for timers and run unsliced.
+        List<ForkResult> sliced = forks().filter(Slices::isSliced).toList();
+        assertThat(sliced).isNotEmpty().allSatisfy(fork -> {
+            assertThat(fork.iterations()).isEqualTo(20);
+            assertThat(Slices.values(fork, Slices.DURATION)).hasSize(20).doesNotHaveDuplicates();
+            assertThat(fork.secondary("server:cpu.norm").orElseThrow().iterations())
+                    .hasSize(1);
+            assertThat(ForkMetrics.merged(fork, "server:cpu.norm"))
+                    .isEqualTo(ForkMetrics.secondary(fork, "server:cpu.norm"));
+            assertThat(ForkMetrics.count(fork, "noise:gc.count")).isZero();
+            if (fork.secondary("service:max").isPresent()) {
+                assertThat(fork.latencies().histogram("service").getTotalCount())
+                        .isPositive();
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INT", "KILL"})
+    void shouldLeaveNoProcessAndKeepFinishedRounds(String signal) throws Exception {
+        try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=50")) {
+            await().atMost(TIMEOUT).until(() -> fizeau.out().contains("round 2/50"));
+            List<ProcessHandle> processes = awaitStoppedFork(fizeau);
+            fizeau.signal(signal);
+
+            assertThat(fizeau.exitStatus()).isEqualTo(signal.equals("INT") ? ExitStatus.INTERRUPTED : 137);
+            FizeauProcess.assertGone(processes);
+        }
+
+        assertThat(forks().filter(fork -> fork.entry().round() == 0)).hasSize(2);
+    }
+
+    @Test
+    void shouldRepeatAKilledForkWithoutSlices() throws Exception {
+        try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=1")) {
+            List<ProcessHandle> processes = awaitStoppedFork(fizeau);
+            stoppedForks(fizeau).findFirst().orElseThrow().destroyForcibly();
+
+            assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
+            assertThat(fizeau.out()).contains("without time slices", "exit status 137");
+            FizeauProcess.assertGone(processes);
+        }
+
+        Run run = run();
+        assertThat(run.rows()).hasSize(2).anyMatch(row -> Validity.of(run, row).has(FindingKind.NOT_SLICED));
+    }
+
+    @Test
+    void shouldDiscardTheForksThatASuspensionInterrupted() throws Exception {
+        Instant resumed;
+        try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=1")) {
+            awaitStoppedFork(fizeau);
+            fizeau.signal("STOP");
+            resumed = Instant.now();
+            fizeau.signal("CONT");
+
+            assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
+            assertThat(fizeau.out()).contains("The run was suspended");
+        }
+
+        assertThat(RunReader.manifestJson(run().files()).path("forks").findValuesAsText("startedAt"))
+                .hasSize(2)
+                .allSatisfy(time -> assertThat(Instant.parse(time)).isAfter(resumed));
+    }
+
+    @Test
+    void shouldNotHideAPauseThatATimerTriggers() throws Exception {
+        // In slices of 20 ms, the timer would fire during each resume and never in a slice.
+        Row row = runFaulty("action=timer&us=40000&periodUs=100000", "--suites=roundtrip");
+
+        assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
+        assertThat(ForkMetrics.merged(row.okForks().get(0), "service:max")).isGreaterThanOrEqualTo(40e6);
+    }
+
+    @Test
+    void shouldNotHideOverload() throws Exception {
+        Row row = runFaulty("action=sleep&us=700&every=1", "--suites=openloop", "--rates=2k");
+
+        Validity validity = Validity.of(run(), row);
+        assertThat(validity.has(FindingKind.NOT_SLICED)).isTrue();
+        assertThat(validity.has(FindingKind.RATE_NOT_REACHED)).isTrue();
+    }
+
+    private Row runFaulty(String fault, String... options) throws Exception {
+        try (FaultPlugin plugin = new FaultPlugin()) {
+            new FaultControl(plugin.controlFile()).reset(false);
+            List<String> all = new ArrayList<>(List.of(options));
+            all.addAll(List.of(
+                    "--rounds=1",
+                    "--plugin=" + plugin.controlFile().getParent(),
+                    "--transports=tcp-blocking,tcp-blocking+fault?" + fault));
+            try (FizeauProcess fizeau = start("600ms", all.toArray(String[]::new))) {
+                assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            }
+        }
+        return run().rows().stream()
+                .filter(row -> row.key().transport().contains("+fault"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private FizeauProcess start(String time, String... options) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("run", "--skip-tck", "--out=" + home.resolve("runs")));
+        arguments.addAll(List.of(options));
+        arguments.addAll(List.of("--", "-wi", "2", "-w", "100ms", "-r", time));
+        return FizeauProcess.start(home, arguments.toArray(String[]::new));
+    }
+
+    /** Returns all processes of the run at a time when a fork is stopped and the next one is starting. */
+    private static List<ProcessHandle> awaitStoppedFork(FizeauProcess fizeau) {
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> stoppedForks(fizeau).count() > 0);
+        return fizeau.handle().descendants().toList();
+    }
+
+    private static Stream<ProcessHandle> stoppedForks(FizeauProcess fizeau) {
+        return fizeau.handle()
+                .children()
+                .filter(child -> HostFiles.ofThisHost()
+                        .field("/proc/" + child.pid() + "/status", "State")
+                        .startsWith("T"));
+    }
+
+    private Stream<ForkResult> forks() throws IOException {
+        return run().rows().stream().flatMap(row -> row.okForks().stream());
+    }
+
+    private Run run() throws IOException {
+        try (Stream<Path> runs = Files.list(home.resolve("runs"))) {
+            return RunReader.read(runs.filter(Files::isDirectory).findFirst().orElseThrow());
+        }
+    }
+}

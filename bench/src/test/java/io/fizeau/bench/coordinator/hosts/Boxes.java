@@ -1,0 +1,164 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Hosts that are network namespaces, see boxes.sh. The user sits at box 0. */
+final class Boxes implements AutoCloseable {
+    private static final String SCRIPT =
+            Path.of("src/test/resources/boxes.sh").toAbsolutePath().toString();
+    private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
+
+    private final Path directory;
+    private final int count;
+
+    private Boxes(Path directory, int count) {
+        this.directory = directory;
+        this.count = count;
+    }
+
+    /**
+     * Starts them.
+     *
+     * @param trouble a script that runs on box 1 before its sshd starts.
+     */
+    static Boxes start(int count, String trouble) throws IOException {
+        assumeTrue(
+                sh("[ $(id -u) = 0 ] && ip netns list && unshare --net true") == 0,
+                "needs root and network namespaces");
+        assumeTrue(sh("[ -x /usr/sbin/sshd ] && command -v ssh") == 0, "needs ssh and sshd: install openssh-server");
+        assumeTrue(Files.exists(Path.of("target/benchmarks.jar")), "target/benchmarks.jar is not built");
+        Boxes boxes = new Boxes(Files.createTempDirectory(Path.of("/tmp"), "box"), count);
+        // As a release has it: a launcher that builds nothing.
+        Path lib = Files.createDirectories(boxes.directory.resolve("release/lib"));
+        Files.copy(SOURCES.resolve("fizeau"), lib.resolveSibling("fizeau"));
+        Files.createSymbolicLink(lib.resolve("benchmarks.jar"), SOURCES.resolve("bench/target/benchmarks.jar"));
+        Files.createSymbolicLink(lib.resolve("results.jar"), SOURCES.resolve("results/target/results.jar"));
+        Files.writeString(boxes.directory.resolve("box1.sh"), trouble + '\n');
+        boxes.sh("start", count);
+        return boxes;
+    }
+
+    void sh(String command, int box) {
+        int status = sh("sh " + SCRIPT + ' ' + command + ' ' + directory + ' ' + box);
+        if (status != 0) {
+            throw new IllegalStateException(command + " ended with status " + status);
+        }
+    }
+
+    private static int sh(String script) {
+        try {
+            return new ProcessBuilder("sh", "-c", script)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Starts the launcher at box 0, as a user would. */
+    Run fizeau(String command, List<String> arguments, String... more) throws IOException {
+        List<String> all = new ArrayList<>(List.of(
+                "nsenter", "--net=/run/netns/" + directory.getFileName() + "-0", directory + "/release/fizeau"));
+        all.addAll(Arrays.asList(command.split(" ")));
+        if (!command.startsWith("show")) {
+            all.addAll(2 + all.indexOf(directory + "/release/fizeau"), List.of("--out", out().toString()));
+        }
+        all.addAll(arguments);
+        all.addAll(Arrays.asList(more));
+        Path said = Files.createTempFile(directory, "said", ".txt");
+        ProcessBuilder builder =
+                new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(said.toFile());
+        builder.environment().put("FIZEAU_SSH", "ssh -F " + directory.resolve("config"));
+        builder.environment().put("SLURM_CONF", directory.resolve("slurm.conf").toString());
+        // Another JMH on this machine is no reason to fail.
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djmh.ignoreLock=true");
+        return new Run(builder.start(), said);
+    }
+
+    /** The command lines on a box, without those of ssh. */
+    String processes(int box) {
+        Path said = directory.resolve("processes");
+        sh("sh " + SCRIPT + " pids " + directory + ' ' + box + " > " + said);
+        return text(said);
+    }
+
+    /** Waits until nothing runs on any box that a run has started there. */
+    void awaitQuiet() {
+        for (int box = 1; box <= count; box++) {
+            int one = box;
+            await().atMost(Duration.ofSeconds(30)).until(() -> processes(one).isBlank());
+        }
+    }
+
+    /** The files of a name on the boxes. */
+    List<Path> find(String name) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(file -> file.endsWith(name)).toList();
+        }
+    }
+
+    /** Returns the directory for --out, whose name needs quoting for both sh and sbatch. */
+    Path out() {
+        return directory.resolve("Bob's \"runs\" #1 %j");
+    }
+
+    Path runFolder() throws IOException {
+        try (Stream<Path> runs = Files.list(out())) {
+            return runs.findFirst().orElseThrow();
+        }
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        sh("stop", 0);
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /** A launcher that runs. */
+    record Run(Process process, Path output) {
+        int awaitEnd() {
+            try {
+                if (!process.waitFor(120, TimeUnit.SECONDS)) {
+                    process.destroyForcibly();
+                    throw new IllegalStateException("it does not end: " + said());
+                }
+                return process.exitValue();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        String said() {
+            return text(output).replaceAll("(?m)^Picked up .*\\R", "");
+        }
+    }
+}

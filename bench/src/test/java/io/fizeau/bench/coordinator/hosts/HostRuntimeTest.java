@@ -1,0 +1,40 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fizeau.bench.coordinator.hosts.HostRuntime.Jdk;
+import io.fizeau.transports.link.JvmCommand;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HostRuntimeTest {
+    private static final HostRuntime CLIENT = new HostRuntime(
+            List.of(new Jdk(false, "/jdk25", "25"), new Jdk(true, "/jdk25", "25")),
+            List.of("/c/old.jar", "/c/plugin.jar", "/c/benchmarks.jar"));
+    private static final HostRuntime SERVER = new HostRuntime(
+            List.of(new Jdk(false, "/default", "25.0.1"), new Jdk(true, "/opt/jdk25", "25")),
+            List.of("/s/old.jar", "/s/plugin.jar", "/s/benchmarks.jar"));
+
+    @Test
+    void shouldUseTheNamedJdkAndTheFilesOfTheTargetHost() {
+        JvmCommand fork = new JvmCommand("/jdk25", "/c/old.jar", "/c/plugin.jar", List.of("-Xmx1g"));
+
+        assertThat(CLIENT.translate(fork, SERVER))
+                .isEqualTo(new JvmCommand("/opt/jdk25", "/s/old.jar", "/s/plugin.jar", List.of("-Xmx1g")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/tmp/jdk, /c/old.jar, ''",
+        "/jdk25, /c/old.jar:/tmp/x.jar, ''",
+        "/jdk25, /c/old.jar:, ''",
+        "/jdk25, /c/old.jar, /c/plugin.jar::/tmp/x.jar"
+    })
+    void shouldRejectPathsThatAreNotPartOfTheRun(String javaHome, String classPath, String plugins) {
+        assertThatThrownBy(() -> CLIENT.translate(new JvmCommand(javaHome, classPath, plugins, List.of()), SERVER))
+                .hasMessageContaining("not in the plan");
+    }
+}

@@ -1,0 +1,118 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.hosts.HostsRequest.Jvm;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.transports.link.JvmCommand;
+import io.fizeau.transports.link.LaunchRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class LaunchPlanTest {
+    private static final List<String> ADDRESSES = List.of("192.0.2.1", "192.0.2.2", "192.0.2.3");
+    private static final String SPEC = "aeron-udp+raft";
+    private static final String LOG = new UUID(1, 2).toString();
+    private static final List<Jvm> JVMS =
+            List.of(new Jvm("", List.of("-XX:+UseG1GC", "--add-modules", "jdk.net")), Jvm.DEFAULT);
+    private static final JvmCommand JVM = jvm(BenchmarkJvm.HEAP_MAX, "-XX:+UseG1GC", "--add-modules=jdk.net");
+    private static final LaunchPlan PLAN =
+            new LaunchPlan(List.of(TransportSpec.parse(SPEC), TransportSpec.parse("aeron-udp")), JVMS, ADDRESSES);
+
+    private static JvmCommand jvm(String... options) {
+        return new JvmCommand("/jdk", "/benchmarks.jar", "", List.of(options));
+    }
+
+    @Test
+    void shouldRejectJvmOptionsThatTheUserDidNotGive() {
+        for (String option : List.of("-XX:OnOutOfMemoryError=id", "-javaagent:/x.jar", "@file", "jdk.net", "Main")) {
+            LaunchRequest request = new LaunchRequest(
+                    LaunchRequest.Role.SERVER, 1, SPEC, parameters(LaunchRequest.Role.SERVER), jvm(option));
+            assertThatThrownBy(() -> PLAN.arguments(0, request, host -> "/logs"))
+                    .hasMessageContaining("rejected JVM option " + option);
+        }
+    }
+
+    private static List<String> parameters(LaunchRequest.Role role) {
+        return switch (role) {
+            case SERVER -> List.of("SPIN", "constant:1ms", "auto");
+            case SIMULATED_SERVERS -> List.of("32", "1.0");
+            case CLUSTER_NODE -> List.of("1", LOG, "192.0.2.3:0", "192.0.2.2:4000");
+        };
+    }
+
+    private static List<String> launch(LaunchRequest.Role role, String spec, List<String> parameters) {
+        int requester = role == LaunchRequest.Role.CLUSTER_NODE ? 1 : 0;
+        return PLAN.arguments(
+                requester, new LaunchRequest(role, requester + 1, spec, parameters, JVM), host -> "/logs");
+    }
+
+    @ParameterizedTest
+    @EnumSource(LaunchRequest.Role.class)
+    void shouldRejectOptionsPathsAndForeignAddressesInEveryParameter(LaunchRequest.Role role) {
+        assertThat(launch(role, SPEC, parameters(role))).contains(SPEC);
+        for (String value : List.of(
+                "-XX:OnOutOfMemoryError=id",
+                "@file",
+                "/etc/passwd",
+                "../x",
+                "127.0.0.1:22",
+                "aeron:ipc?dir=/x#1",
+                "")) {
+            for (int i = 0; i < parameters(role).size(); i++) {
+                List<String> hostile = new ArrayList<>(parameters(role));
+                hostile.set(i, value);
+                assertThatThrownBy(() -> launch(role, SPEC, hostile), "%s", hostile)
+                        .isInstanceOf(TransportException.class);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(LaunchRequest.Role.class)
+    void shouldRejectUnplannedTransports(LaunchRequest.Role role) {
+        for (String spec : List.of(
+                "tcp-nio+raft",
+                "aeron-udp?dir=/home+raft",
+                SPEC + "?storage=file",
+                SPEC + "+zstd?dictionary=/etc/passwd")) {
+            assertThatThrownBy(() -> launch(role, spec, parameters(role))).hasMessageContaining("rejected transport");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(LaunchRequest.Role.class)
+    void shouldRejectTheClientTheRequesterAndUnknownHostsAsTargets(LaunchRequest.Role role) {
+        for (int requester : List.of(0, 1, 2)) {
+            for (int target : List.of(-1, 0, requester, 3)) {
+                LaunchRequest request = new LaunchRequest(role, target, SPEC, parameters(role), JVM);
+                assertThatThrownBy(() -> PLAN.arguments(requester, request, host -> "/logs"))
+                        .hasMessageContaining("on host " + target);
+            }
+        }
+    }
+
+    @Test
+    void shouldAcceptThePlannedTransportsWithTheOptionsOfTheHarness() {
+        LaunchPlan plan = new LaunchPlan(
+                Stream.of("udp", "tcp-nio?wait=select", "tcp-nio+raft")
+                        .map(TransportSpec::parse)
+                        .toList(),
+                JVMS,
+                ADDRESSES);
+        for (TransportSpec planned : plan.transports()) {
+            String spec = planned.with("sends", "each").with("driving", "own").text();
+            LaunchRequest request =
+                    new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters(LaunchRequest.Role.SERVER), JVM);
+            assertThat(plan.arguments(0, request, host -> "/logs")).containsSequence(spec, "192.0.2.2:0");
+        }
+    }
+}

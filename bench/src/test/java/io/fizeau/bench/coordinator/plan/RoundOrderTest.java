@@ -1,0 +1,93 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RoundOrderTest {
+    private static final int ROUNDS = 6;
+
+    /** The order of a stored experiment must be repeatable with any later build. */
+    @Test
+    void shouldKeepTheOrderOfStoredExperiments() {
+        assertThat(rows(plan(5, ROUNDS, ROUNDS, 1, List.of()), 0))
+                .extracting(Row::transport)
+                .containsExactly("t2", "t3", "t4", "t0", "t1");
+    }
+
+    @Test
+    void shouldShuffleEachRoundAndRunEachRowOnce() {
+        RunPlan plan = plan(8, ROUNDS, ROUNDS, 7, List.of());
+
+        assertThat(IntStream.range(0, ROUNDS).mapToObj(round -> rows(plan, round)))
+                .doesNotHaveDuplicates()
+                .allSatisfy(order -> assertThat(order).containsExactlyInAnyOrderElementsOf(plan.rows()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 3", "6, 6", "10, 5", "7, 3", "1, 1", "20, 1"})
+    void shouldRunARowInItsNumberOfRoundsStartingWithTheFirst(int rounds, int rowRounds) {
+        RunPlan plan = plan(1, rowRounds, rounds, 1, List.of());
+
+        assertThat(IntStream.range(0, rounds).filter(round -> !plan.order(round).isEmpty()))
+                .hasSize(rowRounds)
+                .hasSize(plan.forkCount())
+                .contains(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b", "a b c"})
+    void shouldRunTheVariantsOfAScenarioBackToBackAndRotateThem(String names) {
+        List<String> variants = List.of(names.split(" "));
+        int count = variants.size();
+        Set<String> firstOfRun = new HashSet<>();
+        for (int seed = 0; seed < 30; seed++) {
+            RunPlan plan = plan(4, ROUNDS, ROUNDS, seed, variants);
+            Map<String, List<String>> firstByScenario = new HashMap<>();
+            for (int round = 0; round < count; round++) {
+                List<Row> order = rows(plan, round);
+                for (int start = 0; start < order.size(); start += count) {
+                    List<Row> block = order.subList(start, start + count);
+                    assertThat(block)
+                            .extracting(Row::transport)
+                            .containsOnly(block.get(0).transport());
+                    firstByScenario
+                            .computeIfAbsent(block.get(0).transport(), any -> new ArrayList<>())
+                            .add(block.get(0).variant());
+                }
+            }
+            assertThat(firstByScenario.values())
+                    .as("seed " + seed)
+                    .hasSize(4)
+                    .allSatisfy(first -> assertThat(first).containsExactlyInAnyOrderElementsOf(variants));
+            firstOfRun.add(rows(plan, 0).get(0).variant());
+        }
+        assertThat(firstOfRun).containsExactlyInAnyOrderElementsOf(variants);
+    }
+
+    private static RunPlan plan(int scenarios, int rowRounds, int rounds, long seed, List<String> names) {
+        List<Variant> variants = names.isEmpty()
+                ? List.of(Variant.DEFAULT)
+                : names.stream().map(Variant::named).toList();
+        List<Row> rows = variants.stream()
+                .flatMap(variant -> IntStream.range(0, scenarios)
+                        .mapToObj(i -> new Row(
+                                "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
+                .toList();
+        return new RunPlan(rows, rounds, seed, List.of(), Map.of(), Duration.ZERO, variants, "", SlicePlan.NONE);
+    }
+
+    private static List<Row> rows(RunPlan plan, int round) {
+        return plan.order(round).stream().flatMap(List::stream).toList();
+    }
+}

@@ -1,0 +1,62 @@
+package io.fizeau.bench.coordinator.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.runfolder.JmhJson;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Forks that start from an archive of classes, which HotSpot makes of jars only. */
+@Timeout(120)
+class ForkRunnerIT {
+    private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldMapTheClassesThatAnotherForkHasLoaded() throws IOException {
+        assumeTrue(Files.exists(JAR), "target/benchmarks.jar is not built");
+        RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "classes");
+        JmhArguments jmh = JmhArguments.parse(List.of("-wi", "0", "-i", "1", "-r", "50ms"));
+        Row row = new Row(
+                "io.fizeau.bench.suite.RoundTripBenchmark.closed",
+                Map.of("transport", "tcp-nio", "messageBytes", "32"),
+                "closed",
+                1);
+        ForkLaunch build =
+                new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
+        try (ForkRunner runner = new ForkRunner(Profile.QUICK, jmh, folder, RunLink.NONE, build)) {
+            runner.archiveClasses(row);
+            assertThat(Files.readString(folder.jmhLog())).doesNotContain("TcpNioTransport source: shared");
+            assertThat(folder.histograms())
+                    .as("nothing is kept of it")
+                    .satisfiesAnyOf(
+                            path -> assertThat(path).doesNotExist(),
+                            path -> assertThat(path).isEmptyDirectory());
+
+            ForkOutcome outcome = runner.run(row, 0, 0);
+
+            assertThat(outcome.reason()).isEmpty();
+            assertThat(Files.readString(folder.jmhLog())).contains("TcpNioTransport source: shared objects file");
+            assertThat(JmhJson.comparable(outcome.result().getParams()).getJvmArgs())
+                    .as("what a reader of the run can repeat")
+                    .noneMatch(argument -> argument.contains("classes.jsa"));
+        }
+        assertThat(folder.histograms()).as("of the measured fork").isDirectoryContaining("glob:**/000*");
+    }
+}

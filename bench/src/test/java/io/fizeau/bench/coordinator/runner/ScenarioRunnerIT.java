@@ -1,0 +1,105 @@
+package io.fizeau.bench.coordinator.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.plan.SlicePlan;
+import io.fizeau.bench.coordinator.plan.Slicing;
+import io.fizeau.bench.coordinator.progress.PlainProgress;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
+import io.fizeau.bench.coordinator.selftest.ForkSeries;
+import io.fizeau.results.run.Slices;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(240)
+class ScenarioRunnerIT {
+    @TempDir
+    Path directory;
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void requireJobControl() {
+        assumeTrue(JobControl.isAvailable(), "time slices need Linux");
+    }
+
+    @Test
+    void shouldShrinkTheGroupWhenMemoryIsShort() {
+        List<Row> rows = Stream.of("tcp-blocking", "tcp-nio?wait=select", "uds?wait=select")
+                .map(transport -> ForkSeries.closed(transport, 1))
+                .toList();
+
+        List<ForkOutcome> outcomes = runSliced(rows, () -> liveForks() < 2 ? 1L << 40 : 0);
+
+        assertThat(outcomes).allMatch(ForkOutcome::isOk);
+        assertThat(outcomes)
+                .as(out.toString(StandardCharsets.UTF_8))
+                .extracting(outcome -> outcome.notes().get(Slices.GROUP_NOTE))
+                .containsExactly("0", "0", null);
+        assertThat(outcomes.get(2).notes().get(Slices.UNSLICED_NOTE)).contains("memory");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("only 2 of 3 forks run together");
+    }
+
+    @Test
+    void shouldRepeatABenchmarkThatIgnoresTheSlices() {
+        List<Row> rows = Stream.of("a", "b")
+                .map(name -> new Row(TinyBenchmark.class.getName() + ".sampled", Map.of("transport", name), name, 1))
+                .toList();
+
+        assertThat(runSliced(rows, () -> 1L << 40)).hasSize(2).allSatisfy(outcome -> {
+            assertThat(outcome.isOk()).isTrue();
+            assertThat(outcome.notes().get(Slices.UNSLICED_NOTE)).contains("never waited");
+        });
+    }
+
+    private static long liveForks() {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().command().orElse("").endsWith("/java"))
+                .count();
+    }
+
+    private List<ForkOutcome> runSliced(List<Row> rows, LongSupplier availableBytes) {
+        JmhArguments jmh = JmhArguments.parse(List.of("-wi", "1", "-w", "50ms", "-r", "40ms"));
+        Map<Row, Slicing> sliced =
+                rows.stream().collect(Collectors.toMap(row -> row, row -> Slicing.of(row, Profile.QUICK, jmh)));
+        RunPlan plan = new RunPlan(rows, 1, 1, List.of(), Duration.ZERO)
+                .with(new SlicePlan(sliced, Map.of(), ""), Duration.ZERO);
+        List<ForkOutcome> outcomes = new ArrayList<>();
+        try (ForkRunner runner = new ForkRunner(
+                Profile.QUICK,
+                jmh,
+                RunFolder.create(directory, Instant.now(), "short"),
+                RunLink.NONE,
+                ForkLaunch.ofThisProcess(jmh.jvm()))) {
+            new ScenarioRunner(
+                            plan,
+                            Map.of("", runner),
+                            availableBytes,
+                            new PlainProgress(new PrintStream(out, true, StandardCharsets.UTF_8), plan, () -> 0),
+                            () -> false)
+                    .run(rows, 0, 0, (row, outcome) -> outcomes.add(outcome));
+        }
+        return outcomes;
+    }
+}

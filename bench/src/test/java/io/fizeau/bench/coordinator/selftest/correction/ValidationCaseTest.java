@@ -1,0 +1,115 @@
+package io.fizeau.bench.coordinator.selftest.correction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.fizeau.bench.coordinator.selftest.fault.FaultLayer.Action;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.latency.LatencyDistribution;
+import io.fizeau.core.latency.LatencyRecorder;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.metric.CorrectedLatency;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ValidationCaseTest {
+    @Test
+    void shouldSelectTheMatrixASubsetOrOneCase() {
+        assertThat(select(".")).extracting(ValidationCase::name).hasSize(96).doesNotHaveDuplicates();
+        assertThat(ValidationCase.select(List.of())).hasSize(10);
+        assertThat(select("gc/server/open/4")).hasSize(1);
+        assertThatThrownBy(() -> select("loss.*closed")).isInstanceOf(TransportException.class);
+    }
+
+    @Test
+    void shouldKnowTheP99OfASimulatedQueue() {
+        long rttNs = 10_000;
+        long loggedPauseNs = 8_000_000;
+        for (ValidationCase each : select("/0$")) {
+            Workload workload = each.workload();
+            long pauseNs = workload.action() == Action.SPIN ? workload.pauseUs() * 1_000L : loggedPauseNs;
+            LatencyRecorder simulated = LatencyRecorder.ofValues();
+            long waitNs = 0;
+            for (int i = 0; i < 10_000; i++) {
+                waitNs = workload.isOpenLoop() ? Math.max(0, waitNs - 500_000) : 0;
+                if (workload.pauseEvery() > 0 && i % workload.pauseEvery() == 0) {
+                    waitNs += pauseNs;
+                }
+                boolean isLost = workload.dropEvery() > 0 && i % workload.dropEvery() == 0;
+                simulated.record(isLost ? 200_000_000 : waitNs + rttNs);
+            }
+
+            assertThat(workload.knownP99Ns(constant(rttNs), constant(loggedPauseNs)))
+                    .as(workload.name())
+                    .isCloseTo((double) simulated.take().percentileNs(99), withinPercentage(0.5));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "75, 75, POINT",
+        "125, 125, POINT",
+        "74, 74, FAILED",
+        "126, 126, FAILED",
+        "100, 900, RANGE",
+        "101, 900, FAILED",
+        "110, 900, FAILED",
+        "10, 90, FAILED"
+    })
+    void shouldCompareTheShownValueWithTheKnownOne(double lowNs, double highNs, CaseResult.Agreement expected) {
+        assertThat(result(Optional.of(new CorrectedLatency(lowNs, highNs))).agreement())
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"loss-0.4/, 10, UNDETERMINED", "loss-0.4/, 900, FAILED", "loss-2/, 10, FAILED", "thread/, 10, FAILED"})
+    void shouldDoubtTheBaselineOnlyAtTheNoiseFloor(String fault, double shownNs, CaseResult.Agreement expected) {
+        Optional<CorrectedLatency> shown = Optional.of(new CorrectedLatency(shownNs, shownNs));
+
+        assertThat(new CaseResult(select(fault).get(0), 100, 100, 100, shown, Map.of()).agreement())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void shouldNotCountAMatchingRawValueAsAPass() {
+        assertThat(new ValidationTable(List.of(result(Optional.empty()))).markdown())
+                .contains("1 case: 0 point, 0 range, 0 undetermined, 1 uncorrected, 0 failed.");
+    }
+
+    @Test
+    void shouldProvideTheLayerOnlyWhileThePluginIsInstalled() throws IOException {
+        try (FaultPlugin plugin = new FaultPlugin()) {
+            Transports transports = Transports.installed();
+            assertThat(plugin.controlFile()).exists();
+            assertThat(select("/0$"))
+                    .allSatisfy(each -> assertThat(transports
+                                    .resolve(each.workload().transport())
+                                    .guarantees()
+                                    .has(Guarantee.RELIABLE))
+                            .isEqualTo(each.workload().dropEvery() == 0));
+        }
+        assertThat(Transports.installed().layers()).doesNotContainKey("fault");
+    }
+
+    private static CaseResult result(Optional<CorrectedLatency> corrected) {
+        return new CaseResult(select(".").get(0), 100, 100, 100, corrected, Map.of());
+    }
+
+    private static List<ValidationCase> select(String regex) {
+        return ValidationCase.select(List.of(Pattern.compile(regex)));
+    }
+
+    private static LatencyDistribution constant(long valueNs) {
+        LatencyRecorder recorder = LatencyRecorder.ofValues();
+        recorder.record(valueNs);
+        return recorder.take();
+    }
+}

@@ -1,0 +1,189 @@
+package io.fizeau.bench.fork.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.fork.load.many.EchoingConnections;
+import io.fizeau.bench.fork.load.many.FanOut;
+import io.fizeau.bench.protocol.LoadSettings;
+import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
+import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.server.ServerSettings;
+import io.fizeau.bench.server.ServerThread;
+import io.fizeau.bench.suite.balance.BalancedLoop;
+import io.fizeau.core.layer.Transform;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.layer.CompressionLayer;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Captures what each load generator sends on a connection, and compresses it as one batch with every compression layer. */
+@Timeout(60)
+class IncompressiblePayloadTest {
+    private static final int LARGEST_BATCH_BYTES = 1 << 20;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+
+    enum Generator {
+        CLOSED,
+        OPEN,
+        STREAM,
+        ECHOING,
+        FAN_OUT,
+        BALANCING
+    }
+
+    private final List<ByteArrayOutputStream> captures = new CopyOnWriteArrayList<>();
+
+    static Stream<Arguments> cases() {
+        return Stream.of(Generator.values())
+                .flatMap(generator -> Stream.of(32, 45, 256, 16_384).map(bytes -> Arguments.of(generator, bytes)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void shouldNotShrinkAcrossMessages(final Generator generator, final int messageBytes) {
+        final ConfiguredTransport transport = Transports.of(
+                        Transports.installed().transports().values(), List.of(new CaptureLayer(messageBytes)))
+                .resolve("inproc+capture");
+        final int messages = generator == Generator.STREAM ? LARGEST_BATCH_BYTES / messageBytes : 64;
+
+        try (ServerThread server = ServerThread.start(
+                        transport,
+                        transport.loopbackAddress(),
+                        new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), Idle.YIELD));
+                Node node = transport.open(NodeContext.named("client", error -> {}))) {
+            final LoadSettings settings =
+                    new LoadSettings(messageBytes, transport.guarantees(), Idle.YIELD, TIMEOUT_NS);
+            send(
+                    generator,
+                    transport,
+                    new ClientEnd(node, server.address(), Driving.CALLER, settings, 1, PeerWatch.NONE),
+                    messages);
+        }
+
+        assertThat(captures).anyMatch(capture -> capture.size() >= messages * messageBytes);
+        assertThat(Transports.installed().layers().values())
+                .filteredOn(CompressionLayer.class::isInstance)
+                .isNotEmpty()
+                .allSatisfy(layer -> captures.forEach(
+                        capture -> assertIncompressible((CompressionLayer) layer, transport, capture.toByteArray())));
+    }
+
+    private static void assertIncompressible(
+            final CompressionLayer layer, final ConfiguredTransport transport, final byte[] bytes) {
+        final int length = Math.min(bytes.length, LARGEST_BATCH_BYTES);
+        final Settings settings = Settings.of(layer.name(), layer.options(), Map.of());
+        try (Transform transform = layer.source(
+                        settings, transport.guarantees().withMaxMessageBytes(2 * LARGEST_BATCH_BYTES))
+                .newTransform(true)) {
+            final UnsafeBuffer target = new UnsafeBuffer(new byte[length + layer.worstGrowthBytes(settings, length)]);
+            assertThat(transform.encode(new UnsafeBuffer(bytes), 0, length, target))
+                    .as(layer.name())
+                    .isGreaterThanOrEqualTo(length);
+        }
+    }
+
+    private static void send(
+            final Generator generator, final ConfiguredTransport transport, final ClientEnd end, final int messages) {
+        switch (generator) {
+            case CLOSED -> {
+                try (ClosedLoop loop = new ClosedLoop(end)) {
+                    loop.begin(Check.SEQUENCE);
+                    repeat(messages, loop::recordedRoundTrip);
+                }
+            }
+            case OPEN -> {
+                final OpenLoopSettings open = new OpenLoopSettings(
+                        Arrivals.parse("constant", 10_000, 1), TIMEOUT_NS, 1, OpenLoopSettings.Delivery.SENDER);
+                try (OpenLoop loop = new OpenLoop(end, open, Thread::new)) {
+                    loop.begin(Check.SEQUENCE);
+                    repeat(messages, loop::sendNext);
+                }
+            }
+            case STREAM -> {
+                try (CreditedStream stream = new CreditedStream(end)) {
+                    stream.begin(Check.SEQUENCE);
+                    stream.advance(messages);
+                }
+            }
+            case ECHOING -> {
+                try (EchoingConnections echoing = new EchoingConnections(List.of(end), Thread::new)) {
+                    echoing.growTo(2);
+                    echoing.begin(Check.SEQUENCE);
+                    echoing.start();
+                    echoing.advance(2L * messages);
+                }
+            }
+            case FAN_OUT -> {
+                try (FanOut fanOut = new FanOut(end, 2)) {
+                    fanOut.begin(Check.SEQUENCE);
+                    repeat(messages, fanOut::publish);
+                }
+            }
+            case BALANCING -> {
+                final BalancedLoop.Settings settings = new BalancedLoop.Settings(
+                        "random",
+                        List.of(1.0),
+                        1,
+                        0,
+                        ServiceTime.parse("constant:100us"),
+                        0.5,
+                        end.settings().messageBytes(),
+                        1);
+                try (BalancedLoop loop = new BalancedLoop(transport, settings, Thread::new, error -> {})) {
+                    loop.begin();
+                    repeat(messages, loop::next);
+                    loop.finish();
+                }
+            }
+        }
+    }
+
+    private static void repeat(final int count, final Runnable action) {
+        for (int i = 0; i < count; i++) {
+            action.run();
+        }
+    }
+
+    /** Captures the data messages that each end of each connection sends. */
+    private final class CaptureLayer extends PassThroughLayer {
+        private final int messageBytes;
+
+        CaptureLayer(final int messageBytes) {
+            super("capture");
+            this.messageBytes = messageBytes;
+        }
+
+        @Override
+        protected Consumer<DirectBuffer> newObserver() {
+            final ByteArrayOutputStream capture = new ByteArrayOutputStream();
+            captures.add(capture);
+            return message -> {
+                if (message.capacity() == messageBytes) {
+                    final byte[] bytes = new byte[messageBytes];
+                    message.getBytes(0, bytes);
+                    capture.writeBytes(bytes);
+                }
+            };
+        }
+    }
+}

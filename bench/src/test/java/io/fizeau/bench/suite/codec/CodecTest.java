@@ -1,0 +1,112 @@
+package io.fizeau.bench.suite.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fizeau.bench.suite.codec.sbe.MessageHeaderEncoder;
+import io.fizeau.bench.suite.codec.sbe.OrderEncoder;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.random.SplitMix64;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What each codec on the class path must do. */
+@Timeout(60)
+class CodecTest {
+    private static final int OFFSET = 36;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[OFFSET + 4_096]);
+
+    static List<String> codecs() {
+        return Codec.installed().stream().map(Codec::name).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("codecs")
+    void shouldReadWhatItHasWritten(final String name) {
+        final Codec codec = Codec.named(name);
+        for (int seed = 0; seed < 1_000; seed++) {
+            final Order order = Order.of(seed);
+            final int length = codec.encode(order, buffer, OFFSET);
+
+            assertThat(codec.decode(buffer, OFFSET, length)).as("seed %s", seed).isEqualTo(order);
+            assertThat(codec.digest(buffer, OFFSET, length)).isEqualTo(order.digest());
+        }
+    }
+
+    /** A record, or a clean refusal: anything else would end a server. */
+    @ParameterizedTest
+    @MethodSource("codecs")
+    void shouldSurviveWhatIsCutOffOrAltered(final String name) {
+        final Codec codec = Codec.named(name);
+        int refused = 0;
+        for (int seed = 0; seed < 3_000; seed++) {
+            final int length = codec.encode(Order.of(seed), buffer, OFFSET);
+            final long random = SplitMix64.mix(seed);
+            final int place = Math.floorMod(random, length);
+            int left = length;
+            if ((seed & 1) == 0) {
+                left = place;
+            } else {
+                buffer.putByte(OFFSET + place, (byte) (random >>> 40));
+                buffer.putByte(OFFSET + Math.floorMod(random >>> 20, length), (byte) (random >>> 48));
+            }
+            refused += isRefused(codec, left) ? 1 : 0;
+        }
+        assertThat(refused).isPositive();
+    }
+
+    private boolean isRefused(final Codec codec, final int length) {
+        try {
+            codec.digest(buffer, OFFSET, length);
+            assertThat(codec.decode(buffer, OFFSET, length)).isNotNull();
+            return false;
+        } catch (final TransportException e) {
+            assertThat(e).hasMessageStartingWith(codec.name() + ": this is no order");
+            return true;
+        }
+    }
+
+    @Test
+    void shouldReadALaterVersionWhereTheCodecCan() {
+        final Order order = Order.of(1);
+
+        final Codec json = Codec.named("json");
+        final byte[] text = new byte[json.encode(order, buffer, 0)];
+        buffer.getBytes(0, text);
+        final byte[] later = ("{\"added\":[1,2]," + new String(text, StandardCharsets.UTF_8).substring(1))
+                .getBytes(StandardCharsets.UTF_8);
+        assertThat(json.decode(new UnsafeBuffer(later), 0, later.length)).isEqualTo(order);
+
+        final Codec protobuf = Codec.named("protobuf");
+        final int length = protobuf.encode(order, buffer, 0);
+        buffer.putByte(length, (byte) 0xa0); // field 100, a varint
+        buffer.putByte(length + 1, (byte) 6);
+        buffer.putByte(length + 2, (byte) 5);
+        assertThat(protobuf.decode(buffer, 0, length + 3)).isEqualTo(order);
+
+        final Codec sbe = Codec.named("sbe");
+        final byte[] now = new byte[sbe.encode(order, buffer, 0)];
+        buffer.getBytes(0, now);
+        final int block = MessageHeaderEncoder.ENCODED_LENGTH + OrderEncoder.BLOCK_LENGTH;
+        buffer.putShort(0, (short) (OrderEncoder.BLOCK_LENGTH + 8)); // a field more
+        buffer.putBytes(block + 8, Arrays.copyOfRange(now, block, now.length));
+        assertThat(sbe.decode(buffer, 0, now.length + 8)).isEqualTo(order);
+
+        final Codec byHand = Codec.named("by-hand");
+        final int bytes = byHand.encode(order, buffer, 0);
+        buffer.putByte(0, (byte) 2);
+        assertThatThrownBy(() -> byHand.decode(buffer, 0, bytes)).hasMessageContaining("another version");
+    }
+
+    @Test
+    void shouldNameTheKnownOnes() {
+        assertThatThrownBy(() -> Codec.named("xml")).hasMessageContaining("by-hand, sbe, protobuf, json, kryo, java");
+    }
+}

@@ -1,0 +1,9 @@
+# G1 or ZGC? The JDK's HTTP/2 client and Jetty allocate for each message, so the collector matters.
+suites: openloop
+transports: http2
+sizes: 1024
+rates: 1k
+profile: standard
+variants:
+  g1: {jvmArgs: -XX:+UseG1GC}
+  zgc: {jvmArgs: -XX:+UseZGC}

@@ -1,0 +1,129 @@
+package io.fizeau.results.cli;
+
+import io.fizeau.results.run.ResultsException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import picocli.CommandLine;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+
+/** The error handling of all commands: one line on standard error, and an {@link ExitStatus}. Immutable. */
+public final class CommandErrors {
+    /** The option of every command that prints the stack trace of an error. */
+    static final String DEBUG = "--debug";
+
+    private static final int MAX_EDIT_DISTANCE = 2;
+
+    private final Predicate<Throwable> isBadInput;
+
+    private CommandErrors(final Predicate<Throwable> isBadInput) {
+        this.isBadInput = isBadInput.or(ResultsException.class::isInstance);
+    }
+
+    /**
+     * Installs the error handlers and the common parser settings. Call it after adding the subcommands.
+     *
+     * @param isBadInput selects the exceptions that report a user's error, in addition to {@link ResultsException}.
+     * @return {@code root}.
+     */
+    public static CommandLine install(final CommandLine root, final Predicate<Throwable> isBadInput) {
+        final CommandErrors errors = new CommandErrors(isBadInput);
+        addDebugOption(root.getCommandSpec());
+        root.getSubcommands().values().forEach(command -> addDebugOption(command.getCommandSpec()));
+        return root.setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler((e, arguments) -> onUsageError(e))
+                .setExecutionStrategy(parsed -> errors.execute(root, parsed));
+    }
+
+    private static void addDebugOption(final CommandSpec command) {
+        command.addOption(OptionSpec.builder(DEBUG)
+                .description("print the stack trace of an error")
+                .build());
+    }
+
+    /** Returns the text that suggests the name closest to a misspelt one, or an empty string if none is close. */
+    public static String suggestion(final String misspelt, final Collection<String> names) {
+        return names.stream()
+                .filter(name -> name.startsWith(misspelt) || editDistance(misspelt, name) <= MAX_EDIT_DISTANCE)
+                .min(Comparator.comparingInt(name -> editDistance(misspelt, name)))
+                .map(name -> " Did you mean '" + name + "'?")
+                .orElse("");
+    }
+
+    /** Returns the Levenshtein distance. */
+    private static int editDistance(final String from, final String to) {
+        final int[] row = IntStream.rangeClosed(0, to.length()).toArray();
+        for (int i = 0; i < from.length(); i++) {
+            int diagonal = row[0]++;
+            for (int j = 0; j < to.length(); j++) {
+                final int substitution = diagonal + (from.charAt(i) == to.charAt(j) ? 0 : 1);
+                diagonal = row[j + 1];
+                row[j + 1] = Math.min(substitution, Math.min(row[j], diagonal) + 1);
+            }
+        }
+        return row[to.length()];
+    }
+
+    private static int onUsageError(final ParameterException e) {
+        final CommandLine command = e.getCommandLine();
+        // Picocli reports a missing argument first, but a misspelt option is often its cause.
+        final Optional<String> unknownOption = command.getUnmatchedArguments().stream()
+                .filter(argument -> argument.matches("--?\\p{Alpha}.*"))
+                .map(argument -> argument.split("=", 2)[0])
+                .filter(name -> !command.getCommandSpec().optionsMap().containsKey(name))
+                .findFirst();
+        final String message = unknownOption
+                .map(name -> "Unknown option '" + name + "'." + suggestion(name, longOptionNames(command)))
+                .orElseGet(() -> String.valueOf(e.getMessage()).replaceFirst("(?<![.?])\\z", "."));
+        print(command, message + " See '" + command.getCommandSpec().qualifiedName() + " --help'.");
+        return ExitStatus.BAD_INPUT;
+    }
+
+    private static List<String> longOptionNames(final CommandLine command) {
+        return command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .toList();
+    }
+
+    private int execute(final CommandLine root, final ParseResult parsed) {
+        try {
+            return new RunLast().execute(parsed);
+        } catch (final ExecutionException e) {
+            return onFailure(root, parsed, Optional.ofNullable(e.getCause()).orElse(e));
+        } catch (final VirtualMachineError | LinkageError e) {
+            // An uncaught error would exit with 1, which reports a regression.
+            return onFailure(root, parsed, e);
+        }
+    }
+
+    private int onFailure(final CommandLine root, final ParseResult parsed, final Throwable failure) {
+        final boolean isDebug = parsed.originalArgs().contains(DEBUG);
+        if (isDebug) {
+            failure.printStackTrace(root.getErr());
+        }
+        if (isBadInput.test(failure) || failure instanceof UncheckedIOException) {
+            print(root, String.valueOf(failure.getMessage()));
+            return failure instanceof UncheckedIOException ? ExitStatus.UNWRITABLE : ExitStatus.BAD_INPUT;
+        }
+        if (failure instanceof OutOfMemoryError || failure instanceof StackOverflowError) {
+            print(root, failure + ": raise -Xmx or -Xss in _JAVA_OPTIONS");
+        } else {
+            print(root, "internal error: " + failure + (isDebug ? "" : "; add " + DEBUG + " for the stack trace"));
+        }
+        return ExitStatus.INTERNAL_ERROR;
+    }
+
+    private static void print(final CommandLine command, final String message) {
+        ProblemLines.problems(command.getErr(), List.of(message.strip().replaceAll("\\s*\\R\\s*", " ")));
+    }
+}

@@ -1,0 +1,79 @@
+package io.fizeau.results.cli;
+
+import io.fizeau.results.compare.ComparisonOptions;
+import io.fizeau.results.compare.Gate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options for verdicts and the regression gate, shared by {@code show} and {@code compare}. */
+final class ComparisonFlags {
+    @Option(
+            names = "--metric",
+            paramLabel = "ID",
+            description = "a metric to compare, such as p99.9; repeatable (default: the primary metrics of each suite)")
+    private List<String> metrics = new ArrayList<>();
+
+    @Option(
+            names = "--threshold",
+            paramLabel = "FRACTION",
+            converter = Fraction.class,
+            description = "the equivalence margin, such as 2%% (default: that of each metric)")
+    private @Nullable Double threshold;
+
+    @Option(
+            names = "--fail-on-regression",
+            description = "exit with 1 if a metric is worse than its baseline, and with 3 if one has no verdict")
+    private boolean isGated;
+
+    @Option(
+            names = "--allow-undecided",
+            description =
+                    "with --fail-on-regression: list the comparisons without a verdict, and let the others decide")
+    private boolean allowsUndecided;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    boolean isGated() {
+        return isGated;
+    }
+
+    ComparisonOptions options() {
+        OptionRules.require(spec, isGated, "--fail-on-regression", "--allow-undecided");
+        return new ComparisonOptions(
+                metrics, threshold == null ? OptionalDouble.empty() : OptionalDouble.of(threshold));
+    }
+
+    /** Prints the gate's result to the error output if the gate was requested, and returns the exit status. */
+    int applyGate(final Supplier<Gate> evaluation) {
+        if (!isGated) {
+            return ExitStatus.OK;
+        }
+        final Gate gate = allowsUndecided ? evaluation.get().allowingUndecided() : evaluation.get();
+        gate.lines().forEach(line -> ProblemLines.print(spec.commandLine().getErr(), line));
+        return ExitStatus.of(gate);
+    }
+
+    /** Parses {@code 2%}, {@code 2 %} or {@code 0.02}. */
+    static final class Fraction implements ITypeConverter<Double> {
+        @Override
+        public Double convert(final String text) {
+            try {
+                final String value = text.strip();
+                return value.endsWith("%")
+                        ? Double.parseDouble(value.substring(0, value.length() - 1)) / 100
+                        : Double.parseDouble(value);
+            } catch (final NumberFormatException e) {
+                throw new TypeConversionException("'" + text + "' is not a fraction such as 2% or 0.02");
+            }
+        }
+    }
+}

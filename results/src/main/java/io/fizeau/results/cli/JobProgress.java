@@ -1,0 +1,52 @@
+package io.fizeau.results.cli;
+
+import io.fizeau.results.run.RunParts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Prints the progress of a run that was submitted to Slurm. */
+final class JobProgress {
+    private JobProgress() {}
+
+    static boolean isComplete(final RunParts parts) {
+        return parts.complete() == parts.planned();
+    }
+
+    /** Prints the number of complete parts and, for an incomplete run, the state of its jobs. */
+    static void print(final RunParts parts, final PrintWriter out) {
+        final String summary = "parts     " + parts.complete() + " of " + parts.planned() + " complete";
+        if (isComplete(parts)) {
+            ProblemLines.print(out, summary);
+        } else {
+            ProblemLines.print(out, summary + ", " + (parts.begun() - parts.complete()) + " running or ended early");
+            jobStates(parts.jobs()).forEach(line -> ProblemLines.print(out, "job       " + line));
+        }
+    }
+
+    /** Returns one line for each job that is pending or running. */
+    private static List<String> jobStates(final List<String> jobIds) {
+        // The run folder is untrusted, and squeue lists every job if it gets no id.
+        if (jobIds.isEmpty() || !jobIds.stream().allMatch(id -> id.matches("\\d{1,18}"))) {
+            return List.of("unknown: the run has no valid job ids");
+        }
+        try {
+            final Process squeue = new ProcessBuilder(
+                            "squeue", "--noheader", "--jobs=" + String.join(",", jobIds), "--format=%i %T %R")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            final List<String> lines = new String(squeue.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+            return squeue.waitFor() != 0 || lines.isEmpty()
+                    ? List.of("none is pending or running: see the logs in the run folder")
+                    : lines;
+        } catch (final IOException e) {
+            return List.of("unknown: " + e.getMessage());
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of("unknown: interrupted");
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.document.Document.Footnotes;
+import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.Grid.Column;
+import io.fizeau.results.stats.RankComparison;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The table with one line per comparison and all of its statistics. Stateless. */
+public final class ComparisonTable {
+    /** The legend of the statistics. */
+    public static final String LEGEND =
+            "rank p: Wilcoxon if paired, else Mann-Whitney; delta: Cliff's; MDE: minimum detectable effect at 80 % power.";
+
+    private static final double MIN_P = 0.001;
+
+    private ComparisonTable() {}
+
+    /**
+     * Returns the table.
+     *
+     * @param names returns the heading under which a comparison is listed.
+     */
+    public static Grid of(
+            final List<Comparison> comparisons, final Function<Comparison, String> names, final Footnotes footnotes) {
+        final Grid grid = new Grid(
+                Column.left("row, metric"),
+                Column.right("baseline"),
+                Column.right("candidate"),
+                Column.right("ratio"),
+                Column.leftJoined(comparisons.stream()
+                        .map(Comparison::design)
+                        .findFirst()
+                        .orElse(Design.PAIRED)
+                        .intervalHeading()),
+                Column.right("p Holm"),
+                Column.right("rank p"),
+                Column.right("delta"),
+                Column.right("MDE"),
+                Column.left("verdict"));
+        comparisons.stream()
+                .collect(Collectors.groupingBy(names, LinkedHashMap::new, Collectors.toList()))
+                .forEach((name, ofRow) -> {
+                    grid.addHeading(name);
+                    ofRow.forEach(comparison -> grid.add(cells(comparison, footnotes)));
+                });
+        return grid;
+    }
+
+    /** Returns one sentence that explains the verdicts that occur; empty if there are none. */
+    public static String verdictLegend(final List<Comparison> comparisons) {
+        final String text = Arrays.stream(Verdict.values())
+                .filter(verdict -> verdict != Verdict.INVALID && verdict != Verdict.INVALID_BASELINE)
+                .filter(verdict -> comparisons.stream().anyMatch(comparison -> comparison.verdict() == verdict))
+                .collect(Collectors.groupingBy(
+                        Verdict::explanation,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Verdict::label, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(entry -> entry.getValue() + ": " + entry.getKey())
+                .collect(Collectors.joining("; "));
+        return text.isEmpty() ? "" : text + '.';
+    }
+
+    private static List<String> cells(final Comparison comparison, final Footnotes footnotes) {
+        final RankComparison ranks = comparison.ranks();
+        return List.of(
+                "  " + comparison.metric().id(),
+                comparison.baselineValue().text(),
+                comparison.value().text(),
+                Figures.significant(comparison.quotient()),
+                comparison.intervalText(),
+                pValue(comparison.holmP()),
+                pValue(ranks.pValue()),
+                Double.isNaN(ranks.cliffsDelta())
+                        ? Figures.NONE
+                        : String.format(Locale.ROOT, "%.2f", ranks.cliffsDelta())
+                                .replace("-0.00", "0.00"),
+                Figures.percent(comparison.detectableEffect()),
+                comparison.verdict().label() + footnotes.marks(comparison.notes().stream()));
+    }
+
+    private static String pValue(final double p) {
+        if (Double.isNaN(p)) {
+            return Figures.NONE;
+        }
+        return p < MIN_P ? "<.001" : String.format(Locale.ROOT, "%.3f", p);
+    }
+}

@@ -1,0 +1,163 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.compare.Pairing.SessionRow;
+import io.fizeau.results.compare.Scenario.Member;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.validity.Validity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The comparisons within one run: of its variants, or else of the parameter that each suite declares. Immutable. */
+public final class RunEvaluation {
+    private final Run run;
+    private final List<Scenario> scenarios;
+    private final Map<RowKey, SessionRow> rows = new HashMap<>();
+    private final Map<RowKey, Scenario> scenarioOfRow = new HashMap<>();
+    private final List<Comparison> comparisons;
+    private final Map<RowKey, List<Comparison>> byRow;
+    private final Map<RowKey, List<Comparison>> byBaseline;
+
+    private RunEvaluation(final Run run, final String baseline, final ComparisonOptions options) {
+        this.run = run;
+        scenarios = Scenarios.of(run, baseline);
+        run.rows().forEach(row -> rows.put(row.key(), new SessionRow(row.key(), run, row, Validity.of(run, row))));
+        final List<Pairing> pairings = new ArrayList<>();
+        for (final Scenario scenario : scenarios) {
+            for (final Member member : scenario.members()) {
+                scenarioOfRow.put(member.key(), scenario);
+                member.baseline()
+                        .ifPresent(key -> pairings.add(new Pairing(
+                                scenario.key(), List.of(session(key)), List.of(session(member.key())), "")));
+            }
+        }
+        final MetricSelection metrics = new MetricSelection(pairings, options, hasVariants());
+        comparisons = ComparisonEngine.compare(pairings, design(), metrics);
+        if (!options.metrics().isEmpty() && !metrics.problems().isEmpty()) {
+            throw new ResultsException(metrics.problems().get(0));
+        }
+        byRow = comparisons.stream().collect(Collectors.groupingBy(Comparison::row));
+        byBaseline = comparisons.stream().collect(Collectors.groupingBy(Comparison::baseline));
+    }
+
+    /** Compares the primary metrics of a run with the baseline that its manifest names. */
+    public static RunEvaluation of(final Run run) {
+        return of(run, "", ComparisonOptions.DEFAULT);
+    }
+
+    /**
+     * Compares the rows of a run.
+     *
+     * @param baseline a variant, a value of a compared parameter or the name of a row; empty for the run's own baseline.
+     * @throws ResultsException if the baseline or a metric is unknown. The message lists the known ones.
+     */
+    public static RunEvaluation of(final Run run, final String baseline, final ComparisonOptions options) {
+        return new RunEvaluation(run, baseline, options);
+    }
+
+    /** Returns the evaluated run. */
+    public Run run() {
+        return run;
+    }
+
+    /** Returns whether the number of rounds was fixed or sequential. */
+    public Design design() {
+        return run.manifest().stopping().isPresent() ? Design.SEQUENTIAL : Design.PAIRED;
+    }
+
+    /** Returns the scenarios in the order of the tables. Every row is in exactly one. */
+    public List<Scenario> scenarios() {
+        return scenarios;
+    }
+
+    /** Returns all comparisons in the order of the scenarios. */
+    public List<Comparison> comparisons() {
+        return comparisons;
+    }
+
+    /** Returns the comparisons of a row with its baseline, the most important metric first. */
+    public List<Comparison> comparisons(final Member member) {
+        return byRow.getOrDefault(member.key(), List.of());
+    }
+
+    /** Returns the comparison of one metric of a row, if there is one. */
+    public Optional<Comparison> comparison(final Member member, final Metric metric) {
+        return comparisons(member).stream()
+                .filter(comparison -> comparison.metric().id().equals(metric.id()))
+                .findFirst();
+    }
+
+    /** Returns the metric that the summary and the ratio column of a scenario report. */
+    public Metric leadMetric(final Scenario scenario) {
+        final Stream<Metric> compared = scenario.members().stream()
+                .flatMap(member -> comparisons(member).stream())
+                .map(Comparison::metric);
+        final Stream<Metric> measured = scenario.suite().primaryMetrics().stream()
+                .filter(metric -> scenario.members().stream()
+                        .anyMatch(member -> value(member, metric).isPresent()));
+        return Stream.concat(compared, measured)
+                .findFirst()
+                .orElse(scenario.suite().primaryMetrics().get(0));
+    }
+
+    /** Returns the value to print. If the metric was compared, it is the value from which the ratio was computed. */
+    public MetricValue value(final Member member, final Metric metric) {
+        return comparison(member, metric)
+                .map(Comparison::value)
+                .or(() -> byBaseline.getOrDefault(member.key(), List.of()).stream()
+                        .filter(comparison -> comparison.metric().id().equals(metric.id()))
+                        .map(Comparison::baselineValue)
+                        .findFirst())
+                .orElseGet(() -> MetricValue.of(member.row(), metric));
+    }
+
+    /** Returns the findings about a row. */
+    public Validity validity(final Member member) {
+        return session(member.key()).validity();
+    }
+
+    /** Returns the name of a row together with its suite and scenario. */
+    public String fullName(final RowKey row) {
+        final Scenario scenario = scenario(row);
+        return scenario.member(row).name() + (scenario.fullTitle().isEmpty() ? "" : " (" + scenario.fullTitle() + ')');
+    }
+
+    /** Returns the scenario of a row of the run. */
+    public Scenario scenario(final RowKey row) {
+        return Objects.requireNonNull(scenarioOfRow.get(row));
+    }
+
+    /** Returns the regression gate. An incomplete run, and a variant that lacks a scenario, leave it undecided. */
+    public Gate gate() {
+        final List<String> gaps = new ArrayList<>();
+        if (!run.manifest().complete()) {
+            gaps.add("the run is incomplete");
+        }
+        for (final Scenario scenario : scenarios) {
+            if (hasVariants() && !scenario.parameter().isEmpty()) {
+                run.manifest().comparison().variants().stream()
+                        .filter(variant -> scenario.members().stream()
+                                .noneMatch(member -> member.key().variant().equals(variant.name())))
+                        .forEach(variant -> gaps.add(variant.name() + " (" + scenario.fullTitle() + "): not measured"));
+            }
+        }
+        return Gate.of(comparisons, comparison -> fullName(comparison.row()), gaps);
+    }
+
+    private boolean hasVariants() {
+        return !run.manifest().comparison().variants().isEmpty();
+    }
+
+    private SessionRow session(final RowKey key) {
+        return Objects.requireNonNull(rows.get(key));
+    }
+}

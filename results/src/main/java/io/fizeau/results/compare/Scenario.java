@@ -1,0 +1,69 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.document.Document;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.suite.Suite;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The rows of a run that differ only in their variant, or in the parameter that their suite compares.
+ *
+ * @param suite for a benchmark without a suite, a descriptor that is derived from JMH's mode and unit.
+ * @param key the benchmark and the parameters that the rows share.
+ * @param labels the text for each shared parameter that the title names, in order.
+ * @param parameter the compared parameter, or {@code variant}; empty for rows that cannot be compared.
+ * @param members in the planned order.
+ */
+public record Scenario(Suite suite, RowKey key, Map<String, String> labels, String parameter, List<Member> members) {
+    /**
+     * A row of a scenario.
+     *
+     * @param name distinguishes the row within the scenario.
+     * @param baseline empty if the row is a baseline or is not compared.
+     * @param isFloor whether the row measures only the harness.
+     */
+    public record Member(Row row, String name, Optional<RowKey> baseline, boolean isFloor) {
+        /** Returns the key of the row. */
+        public RowKey key() {
+            return row.key();
+        }
+    }
+
+    /** Returns the shared parameters that a reader needs, such as {@code 32 B, link delay=20ms}; may be empty. */
+    public String title() {
+        return String.join(", ", labels.values());
+    }
+
+    /** Returns the title without one parameter. */
+    public String titleWithout(final String name) {
+        return labels.entrySet().stream()
+                .filter(label -> !label.getKey().equals(name))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the titles of the suite and the scenario. */
+    public String fullTitle() {
+        return Document.joined(", ", suite.title(), title());
+    }
+
+    /** Returns the member with the given key, or throws {@link java.util.NoSuchElementException}. */
+    public Member member(final RowKey row) {
+        return members.stream()
+                .filter(member -> member.key().equals(row))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the members that are the baseline of another member. */
+    public List<Member> baselines() {
+        return members.stream()
+                .filter(member ->
+                        members.stream().anyMatch(other -> other.baseline().equals(Optional.of(member.key()))))
+                .toList();
+    }
+}

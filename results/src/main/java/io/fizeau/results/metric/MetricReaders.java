@@ -1,0 +1,114 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads the value of a metric from a fork. It defines the metrics that {@link Metrics} describes as derived. Stateless. */
+public final class MetricReaders {
+    /** The id of a JMH primary result that is neither a time nor a rate. */
+    static final String SCORE = "score";
+
+    private static final double NS_PER_MS = 1e6;
+    private static final double BYTES_PER_MB = 1e6;
+    private static final String MODEL_PREFIX = "theory:";
+    private static final String DELAY_PREFIX = "extra.";
+
+    private MetricReaders() {}
+
+    static ForkMetric of(final Row row, final Metric metric) {
+        final String id = metric.id();
+        if (Metrics.PERCENTILES.contains(id)) {
+            return Percentile.of(row, id);
+        }
+        return switch (id) {
+            case Measures.CORRECTED_P99 ->
+                CorrectedLatency.comparable(row, "p99").orElse(fork -> Double.NaN);
+            case "mean" -> ForkMetrics::sampledMeanNs;
+            case "pooled.median" -> MetricReaders::pooledMedianNs;
+            case "time" -> ForkMetrics::timeNs;
+            case "rate" -> ForkMetrics::perSecond;
+            case SCORE -> ForkMetrics::score;
+            case "bandwidth" -> fork -> ForkMetrics.perSecond(fork) * row.key().number("messageBytes") / BYTES_PER_MB;
+            case "batchBytes" -> MetricReaders::batchBytes;
+            case "missing" -> OpenLoopMetrics::missing;
+            case "retransmissions" -> MetricReaders::retransmissions;
+            case "model:goodput", "model:delay" -> modelValue(row);
+            case "model:ratio" -> modelRatio(row);
+            default -> secondary(id, metric.unit());
+        };
+    }
+
+    private static ForkMetric secondary(final String label, final String unit) {
+        if (label.matches(".*:(p\\d+(\\.\\d+)?|max)")) {
+            final int colon = label.lastIndexOf(':');
+            return new Percentile(label.substring(0, colon), label.substring(colon + 1));
+        }
+        if (unit.equals("#")) {
+            return fork -> fork.secondary(label).isPresent() ? ForkMetrics.count(fork, label) : Double.NaN;
+        }
+        return fork -> ForkMetrics.secondary(fork, label);
+    }
+
+    private static double pooledMedianNs(final ForkResult fork) {
+        return fork.result()
+                .filter(result ->
+                        result.mode().equals("sample") && fork.samples().count() == 0)
+                .map(result -> result.primary().median() * ForkMetrics.nsPerUnit(fork))
+                .orElse(Double.NaN);
+    }
+
+    private static double batchBytes(final ForkResult fork) {
+        final String bytes = fork.note("clientBatchBytes");
+        return bytes.matches("\\d{1,18}") ? Long.parseLong(bytes) : Double.NaN;
+    }
+
+    private static double retransmissions(final ForkResult fork) {
+        return Stream.of(
+                        List.of("goodput:retransmissions"),
+                        List.of("tcp:RetransSegs"),
+                        List.of("datagrams.client:resent", "datagrams.server:resent"),
+                        List.of("aeron.client:retransmits", "aeron.server:retransmits"))
+                .filter(labels -> fork.secondary(labels.get(0)).isPresent())
+                .findFirst()
+                .map(labels -> labels.stream()
+                        .mapToDouble(label -> ForkMetrics.count(fork, label))
+                        .sum())
+                .orElse(Double.NaN);
+    }
+
+    /** Returns the name of the model that applies to a row, such as {@code pftk} or {@code sack}; empty if none does. */
+    public static String modelName(final Row row) {
+        return model(row).replace(DELAY_PREFIX, "");
+    }
+
+    /** Prefers the loss recovery that acts first: later packets reveal a loss sooner than a timer does. */
+    private static String model(final Row row) {
+        final Stream<String> goodputModels = switch (row.key().param("congestion")) {
+            case "reno" -> Stream.of("pftk", "mathis");
+            case "cubic" -> Stream.of("cubic");
+            default -> Stream.of();
+        };
+        return Stream.concat(Stream.of("sack", "nak", "rto", "tail").map(DELAY_PREFIX::concat), goodputModels)
+                .filter(model -> row.okForks().stream()
+                        .anyMatch(fork -> fork.secondary(MODEL_PREFIX + model).isPresent()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static ForkMetric modelValue(final Row row) {
+        final String model = model(row);
+        final double scale = model.startsWith(DELAY_PREFIX) ? NS_PER_MS : 1;
+        return fork -> ForkMetrics.secondary(fork, MODEL_PREFIX + model) * scale;
+    }
+
+    private static ForkMetric modelRatio(final Row row) {
+        final ForkMetric predicted = modelValue(row);
+        final ForkMetric measured =
+                model(row).startsWith(DELAY_PREFIX) ? new Percentile("hit.estimated", "p50") : of(row, Metrics.GOODPUT);
+        return fork -> measured.applyAsDouble(fork) / predicted.applyAsDouble(fork);
+    }
+}

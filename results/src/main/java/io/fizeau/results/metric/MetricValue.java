@@ -1,0 +1,102 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.document.Figures;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Aggregation;
+import io.fizeau.results.suite.Metric;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The value of a metric, aggregated over forks. Immutable.
+ *
+ * @param value in the unit of the metric; NaN if no fork has one.
+ * @param forks the number, median and range of the forks' values.
+ * @param isLowerBound whether a fork is censored, because its missing messages count as the deadline.
+ */
+public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound) {
+    private static final double NS_PER_MS = 1e6;
+
+    /** Returns the value that tables report for a row. */
+    public static MetricValue of(final Row row, final Metric metric) {
+        return of(Measures.reported(row, metric), row.okForks());
+    }
+
+    /** Aggregates as the metric declares. The median replaces a geometric mean if a value is not positive. */
+    public static MetricValue of(final Measure measure, final List<ForkResult> forks) {
+        final Summary summary = ForkMetrics.over(forks, measure.ofFork());
+        final double[] values =
+                forks.stream().mapToDouble(measure::of).filter(Double::isFinite).toArray();
+        final double value = switch (measure.metric().aggregation()) {
+            case GEOMETRIC_MEAN -> summary.min() > 0 ? RatioEstimate.geometricMean(values) : summary.median();
+            case MEDIAN -> summary.median();
+            case MAX -> summary.max();
+            case SUM -> summary.isPresent() ? Arrays.stream(values).sum() : Double.NaN;
+        };
+        return new MetricValue(measure.metric(), value, summary, forks.stream().anyMatch(measure.ofFork()::isCensored));
+    }
+
+    /** Returns a copy whose value is the given geometric mean. */
+    public MetricValue withGeometricMean(final double mean) {
+        return new MetricValue(metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, isLowerBound);
+    }
+
+    /** Returns whether any fork has a value. */
+    public boolean isPresent() {
+        return forks.isPresent();
+    }
+
+    /** Returns whether the median fork has too few messages for the percentile, or too much schedule lag. */
+    public boolean isUncertain() {
+        return forks.isMedianUncertain();
+    }
+
+    /** Returns the value with its unit, after {@code >=} for a lower bound or {@code ~} if it is uncertain. */
+    public String text() {
+        if (!isPresent()) {
+            return Figures.NONE;
+        }
+        final String prefix = isLowerBound ? ">=" : isUncertain() ? "~" : "";
+        return prefix
+                + switch (metric.unit()) {
+                    case "ns", "ns/op" -> Figures.duration(value);
+                    case "ms" -> Figures.duration(value * NS_PER_MS);
+                    case "1/s" -> Figures.count(value) + "/s";
+                    case "#" ->
+                        value == Math.rint(value) && value < 100 ? "" + Math.round(value) : Figures.count(value);
+                    case "share" -> Figures.percent(value);
+                    case "B" -> Math.round(value) + " B";
+                    // A comparison counts less than one byte as one.
+                    case "B/op" ->
+                        (value == 1 && forks.max() < 1
+                                        ? "<1"
+                                        : value < 1 ? Figures.bytesPerOp(value) : Figures.significant(value))
+                                + " B";
+                    case "B/connection" -> Figures.count(value) + " B";
+                    case "B/B", "ratio", "" -> Figures.significant(value);
+                    default -> Figures.significant(value) + ' ' + metric.unit();
+                };
+    }
+
+    /** Returns the lowest and the highest fork, or an empty string for fewer than two forks. */
+    public String rangeText() {
+        if (forks.count() < 2) {
+            return "";
+        }
+        return switch (metric.unit()) {
+            case "ns", "ns/op" -> durationRange(1);
+            case "ms" -> durationRange(NS_PER_MS);
+            case "1/s" -> Figures.countRange(forks);
+            default -> Figures.significant(forks.min()) + '-' + Figures.significant(forks.max());
+        };
+    }
+
+    /** Uses the unit in which the value is printed. */
+    private String durationRange(final double nsPerUnit) {
+        return Figures.durationRange(
+                new Summary(forks.count(), value * nsPerUnit, forks.min() * nsPerUnit, forks.max() * nsPerUnit));
+    }
+}

@@ -1,0 +1,25 @@
+package io.fizeau.results.run;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a run compares, as the manifest describes it.
+ *
+ * @param baseline the variant or parameter value that the user selected, or an empty string for the default. It is
+ *     absent in runs that predate selectable baselines.
+ * @param variants none if the run compares only the parameters that its suites declare.
+ * @param order the planned values of each compared parameter.
+ */
+public record ComparisonPlan(Optional<String> baseline, List<Variant> variants, Map<String, List<String>> order) {
+    /** Returns the variant with the given name, if there is one. */
+    public Optional<Variant> variant(final String name) {
+        return variants.stream().filter(variant -> variant.name().equals(name)).findFirst();
+    }
+
+    /** Returns whether this is an A/A run: it has several variants, and all are identical. */
+    public boolean isAa() {
+        return variants.size() > 1 && variants.stream().allMatch(variants.get(0)::isIdenticalTo);
+    }
+}

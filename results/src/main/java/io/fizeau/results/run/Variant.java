@@ -1,0 +1,52 @@
+package io.fizeau.results.run;
+
+import io.fizeau.results.document.Document;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One of the compared sides of a run, as the manifest describes it.
+ *
+ * @param transport the spec that the variant sets; empty if the transport is part of the scenario.
+ * @param against the other build as the user named it; empty for the build that ran the experiment.
+ * @param plugins as the user named them.
+ * @param java the JDK as the user named it; empty for the default.
+ * @param jvmArgs as the user gave them.
+ * @param build the version, commit and hash of the variant's build.
+ * @param jvm what the client's JVM reported.
+ * @param server what the server's JVM reported.
+ * @param transports as the variant's build and plug-ins describe them.
+ */
+public record Variant(
+        String name,
+        String transport,
+        String against,
+        List<String> plugins,
+        String java,
+        List<String> jvmArgs,
+        Map<String, String> build,
+        Map<String, String> jvm,
+        Map<String, String> server,
+        List<TransportEntry> transports) {
+    /** The key of a row's parameters that holds the name of its variant. */
+    public static final String PARAMETER = "variant";
+
+    /** Returns how build, plug-ins and JVM differ from the defaults, or an empty string if they do not. */
+    public String definition() {
+        return Document.joined(
+                " ",
+                against.isEmpty() ? "" : "against=" + against,
+                plugins.isEmpty() ? "" : "plugins=" + String.join(",", plugins),
+                java.isEmpty() ? "" : "java=" + java,
+                String.join(" ", jvmArgs));
+    }
+
+    /** Returns whether both variants have the same definition, as in an A/A run. */
+    public boolean isIdenticalTo(final Variant other) {
+        return transport.equals(other.transport)
+                && against.equals(other.against)
+                && plugins.equals(other.plugins)
+                && java.equals(other.java)
+                && jvmArgs.equals(other.jvmArgs);
+    }
+}

@@ -1,0 +1,13 @@
+package io.fizeau.results.suite;
+
+/** How the values of a row's forks are combined into one value. */
+public enum Aggregation {
+    /** The geometric mean. Ratios use the same estimator, so a ratio is the quotient of two aggregated values. */
+    GEOMETRIC_MEAN,
+    /** The median, for values that may be zero. */
+    MEDIAN,
+    /** The largest value. */
+    MAX,
+    /** The total. */
+    SUM
+}

@@ -1,0 +1,56 @@
+package io.fizeau.results.suite;
+
+import java.util.Objects;
+
+/**
+ * The declaration of a metric, shared by the benchmark that writes it and the code that reads it. Immutable.
+ *
+ * @param id the name for {@code --metric} and in CSV. It is the label of a JMH secondary result, unless {@link Metrics}
+ *     describes it as derived.
+ * @param label the name in sentences, such as {@code mean response time}.
+ * @param unit such as {@code ns}, {@code 1/s} or {@code Mbit/s}; {@code #} for a count and {@code share} for a fraction.
+ * @param threshold the default equivalence margin, as a fraction greater than 0 and at most 1.
+ */
+public record Metric(
+        String id, String label, String unit, Direction better, Aggregation aggregation, double threshold) {
+    /** The equivalence margin of a metric that declares no other. */
+    public static final double DEFAULT_THRESHOLD = 0.03;
+
+    /** Rejects null components and a threshold that is out of range. */
+    public Metric {
+        Objects.requireNonNull(id, "id");
+        Objects.requireNonNull(label, "label");
+        Objects.requireNonNull(unit, "unit");
+        Objects.requireNonNull(better, "better");
+        Objects.requireNonNull(aggregation, "aggregation");
+        if (!(threshold > 0 && threshold <= 1)) {
+            throw new IllegalArgumentException(
+                    "metric " + id + ": threshold " + threshold + " must be greater than 0 and at most 1");
+        }
+    }
+
+    /** Declares a positive metric for which lower is better. */
+    public static Metric lowerIsBetter(final String id, final String label, final String unit) {
+        return new Metric(id, label, unit, Direction.LESS, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
+    }
+
+    /** Declares a positive metric for which higher is better. */
+    public static Metric higherIsBetter(final String id, final String label, final String unit) {
+        return new Metric(id, label, unit, Direction.MORE, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
+    }
+
+    /** Declares a metric that is reported as the median over forks and never gets a verdict. */
+    public static Metric descriptive(final String id, final String unit) {
+        return new Metric(id, id, unit, Direction.NEITHER, Aggregation.MEDIAN, DEFAULT_THRESHOLD);
+    }
+
+    /** Returns a copy with another aggregation. */
+    public Metric withAggregation(final Aggregation other) {
+        return new Metric(id, label, unit, better, other, threshold);
+    }
+
+    /** Returns a copy with another default threshold. */
+    public Metric withThreshold(final double fraction) {
+        return new Metric(id, label, unit, better, aggregation, fraction);
+    }
+}

@@ -1,0 +1,193 @@
+package io.fizeau.results.suite;
+
+import static io.fizeau.results.suite.Metric.descriptive;
+import static io.fizeau.results.suite.Metric.higherIsBetter;
+import static io.fizeau.results.suite.Metric.lowerIsBetter;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The built-in metrics. A derived metric is computed from JMH's primary result or from several secondary results. The
+ * id of any other metric is the label of a secondary result.
+ */
+public final class Metrics {
+    private static final String NS = "ns";
+    private static final String MBIT = "Mbit/s";
+    private static final String FRACTION = "share";
+
+    /** Tail latency varies more between forks than the median does. */
+    private static final double TAIL_THRESHOLD = 0.10;
+
+    /** Derived: the median round-trip time of a closed loop, or the median response time of an open loop. */
+    public static final Metric P50 = percentile("p50");
+
+    /** Derived: the 99th percentile of the same distribution as {@link #P50}. */
+    public static final Metric P99 = percentile("p99");
+
+    /** Derived: the 99.9th percentile. */
+    public static final Metric P999 = percentile("p99.9");
+
+    /** Derived: the highest latency of all forks. */
+    public static final Metric MAX = percentile("max");
+
+    /** Derived: the stall-corrected p99. A row has it only if its two bounds agree. */
+    public static final Metric CORRECTED_P99 =
+            lowerIsBetter("p99.corrected", "stall-corrected p99", NS).withThreshold(TAIL_THRESHOLD);
+
+    /** Derived: the mean of JMH's samples, if JMH kept no histogram. */
+    public static final Metric SAMPLE_MEAN = lowerIsBetter("mean", "mean time", NS);
+
+    /** Derived: JMH's median over the samples of all forks, if JMH kept no histogram. */
+    public static final Metric POOLED_MEDIAN = descriptive("pooled.median", NS);
+
+    /** Derived: JMH's average time per operation. */
+    public static final Metric TIME = lowerIsBetter("time", "time per operation", NS);
+
+    /** Derived: JMH's operations per second. */
+    public static final Metric THROUGHPUT = higherIsBetter("rate", "throughput", "1/s");
+
+    /** Derived: the send rate of an open loop. It follows the offered rate, so higher is not better. */
+    public static final Metric SEND_RATE = descriptive("rate", "1/s");
+
+    /** Derived: the throughput in units of 10^6 payload bytes per second. */
+    public static final Metric BANDWIDTH = higherIsBetter("bandwidth", "bandwidth", "MB/s");
+
+    /** Derived: the size of the client's send batches. */
+    public static final Metric BATCH_SIZE = descriptive("batchBytes", "B");
+
+    /** Derived: the messages of an open loop that were lost or never sent. */
+    public static final Metric MISSING = total("missing");
+
+    /** The 99th percentile of the schedule lag of an open loop. */
+    public static final Metric SCHEDULE_LAG = descriptive("lateness:p99", NS);
+
+    /** Derived: the retransmissions that the protocol, TCP or the media drivers report. */
+    public static final Metric RETRANSMISSIONS = descriptive("retransmissions", "#");
+
+    /** Derived: the goodput that the model of the row's congestion control predicts. */
+    public static final Metric MODEL_GOODPUT = descriptive("model:goodput", MBIT);
+
+    /** Derived: the delay that the model of the row's loss recovery predicts for one loss. */
+    public static final Metric MODEL_DELAY = descriptive("model:delay", NS);
+
+    /** Derived: the measured value divided by the model's value. */
+    public static final Metric MODEL_RATIO = descriptive("model:ratio", "ratio");
+
+    /** The client's CPU time per message. */
+    public static final Metric CLIENT_CPU = lowerIsBetter("client:cpu.norm", "client CPU time", "ns/op");
+
+    /** The server's CPU time per message. */
+    public static final Metric SERVER_CPU = lowerIsBetter("server:cpu.norm", "server CPU time", "ns/op");
+
+    /** The bytes that the client's threads allocate per message. */
+    public static final Metric CLIENT_ALLOCATION = cost("client:alloc.norm", "client allocation", "B/op");
+
+    /** The bytes that the server allocates per message. */
+    public static final Metric SERVER_ALLOCATION = cost("server:alloc.norm", "server allocation", "B/op");
+
+    /** The bytes that the whole JVM allocates per operation, from JMH's {@code -prof gc}. */
+    public static final Metric JVM_ALLOCATION = cost("gc.alloc.rate.norm", "allocation", "B/op");
+
+    /** The payload rate at the receiver. */
+    public static final Metric GOODPUT = higherIsBetter("goodput", "goodput", MBIT);
+
+    /** The time from the end of a blackout to the first delivery. */
+    public static final Metric FIRST_DELIVERY = lowerIsBetter("blackout:first", "first delivery", "ms");
+
+    /** The time from the end of a blackout until 90% of the earlier rate is reached. */
+    public static final Metric RECOVERY_TIME = lowerIsBetter("blackout:recovered", "recovery time", "ms");
+
+    /** The mean time to encode a message. */
+    public static final Metric ENCODE_TIME = lowerIsBetter("codec:encode", "encode time", NS);
+
+    /** The mean time to decode a message. */
+    public static final Metric DECODE_TIME = lowerIsBetter("codec:decode", "decode time", NS);
+
+    /** The mean time to encode, send, echo and decode a message. */
+    public static final Metric CODEC_ROUND_TRIP = lowerIsBetter("codec:whole", "total time", NS);
+
+    /** The bandwidth below which compression increases goodput. */
+    public static final Metric BREAK_EVEN = higherIsBetter("compression:breakEven", "break-even bandwidth", MBIT);
+
+    /** Payload bytes per byte on the link. */
+    public static final Metric COMPRESSION_RATIO = higherIsBetter("compression:ratio", "compression ratio", "B/B");
+
+    /** The mean time to compress a message. */
+    public static final Metric COMPRESS_TIME = lowerIsBetter("compression:in", "compression time", NS);
+
+    /** The mean time to decompress a message. */
+    public static final Metric DECOMPRESS_TIME = lowerIsBetter("compression:out", "decompression time", NS);
+
+    /** The longest time without a response around a node failure; the median over the failures of a fork. */
+    public static final Metric FAILOVER_GAP = lowerIsBetter("failover:gap", "response gap", NS);
+
+    /** The mean time from the intended send time of a request to its response. */
+    public static final Metric MEAN_RESPONSE_TIME = lowerIsBetter("balancing:mean", "mean response time", NS);
+
+    static final Metric CLIENT_HEAP = cost("client:memory.heap", "client heap", "B/connection");
+    static final Metric CLIENT_OFF_HEAP = cost("client:memory.outside", "client off-heap memory", "B/connection");
+    static final Metric SERVER_HEAP = cost("server:memory.heap", "server heap", "B/connection");
+    static final Metric SERVER_OFF_HEAP = cost("server:memory.outside", "server off-heap memory", "B/connection");
+    static final Metric WIRE_BYTES = lowerIsBetter("wire:perPayloadByte", "wire bytes per payload byte", "B/B");
+
+    /** The points of a latency distribution that are metrics, in ascending order. */
+    public static final List<String> PERCENTILES = List.of("p50", "p90", "p99", "p99.9", "p99.99", "max");
+
+    /** The latency distributions that benchmarks write as {@code distribution:percentile}. */
+    private static final List<String> DISTRIBUTIONS =
+            List.of("response", "service", "send", "flight", "opened", "copy", "hit.estimated", "hit.known");
+
+    private static final List<Metric> COMMON = Stream.concat(
+                    Stream.of(
+                            CLIENT_CPU,
+                            SERVER_CPU,
+                            CLIENT_ALLOCATION,
+                            SERVER_ALLOCATION,
+                            JVM_ALLOCATION,
+                            WIRE_BYTES,
+                            total("lost"),
+                            total("ledger:lost"),
+                            total("goodput:lost")),
+                    DISTRIBUTIONS.stream()
+                            .flatMap(name -> PERCENTILES.stream().map(point -> percentile(name + ':' + point))))
+            .toList();
+
+    private Metrics() {}
+
+    /** Returns the declaration of a secondary result that any suite may write, or empty if there is none. */
+    public static Optional<Metric> common(final String id) {
+        return COMMON.stream().filter(metric -> metric.id().equals(id)).findFirst();
+    }
+
+    /**
+     * Declares a point of a latency distribution.
+     *
+     * @param id one of {@link #PERCENTILES}, optionally after the name of a distribution and a colon.
+     */
+    public static Metric percentile(final String id) {
+        final Metric metric = lowerIsBetter(id, id, NS);
+        return switch (id.substring(id.lastIndexOf(':') + 1)) {
+            case "p50", "p90" -> metric;
+            case "max" -> metric.withAggregation(Aggregation.MAX);
+            default -> metric.withThreshold(TAIL_THRESHOLD);
+        };
+    }
+
+    static Metric duration(final String id) {
+        return lowerIsBetter(id, id, NS);
+    }
+
+    static Metric fraction(final String id) {
+        return descriptive(id, FRACTION);
+    }
+
+    static Metric total(final String id) {
+        return lowerIsBetter(id, id, "#").withAggregation(Aggregation.SUM);
+    }
+
+    private static Metric cost(final String id, final String label, final String unit) {
+        return lowerIsBetter(id, label, unit).withAggregation(Aggregation.MEDIAN);
+    }
+}

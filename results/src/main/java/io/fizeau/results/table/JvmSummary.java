@@ -1,0 +1,91 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Document.Fact;
+import io.fizeau.results.document.Figures;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.Variant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Reports the JVM that all rows share, or else the GC activity of each variant. Stateless. */
+final class JvmSummary {
+    private static final double NS_PER_MS = 1e6;
+
+    /** Their MXBeans report concurrent cycles as well as pauses, and the forks record the sum. */
+    private static final Set<String> CONCURRENT_COLLECTORS = Set.of("ZGC", "Shenandoah");
+
+    private JvmSummary() {}
+
+    static List<Fact> of(final Run run) {
+        final List<Variant> variants = run.manifest().comparison().variants();
+        final List<JvmDescription> jvms = variants.stream()
+                .map(variant -> JvmDescription.of(variant.jvm()))
+                .distinct()
+                .toList();
+        if (jvms.size() < 2
+                && variants.stream()
+                                .map(variant -> List.of(variant.java(), variant.jvmArgs()))
+                                .distinct()
+                                .count()
+                        < 2) {
+            return Fact.of(
+                            "jvm",
+                            List.of(JvmDescription.of(run.manifest().jvm()).text()))
+                    .toList();
+        }
+        final List<String> lines = new ArrayList<>();
+        for (final Variant variant : variants) {
+            final List<ForkResult> forks = run.rows().stream()
+                    .filter(row -> row.key().variant().equals(variant.name()))
+                    .flatMap(row -> row.okForks().stream())
+                    .toList();
+            final String text = Document.joined(
+                    "; ", activity(forks, "client", "noise:"), activity(forks, "server", "noise:server."));
+            if (!text.isEmpty()) {
+                lines.add(variant.name() + " (" + Figures.counted(forks.size(), "fork") + "): " + text);
+            }
+        }
+        if (!lines.isEmpty()) {
+            final boolean isConcurrent = jvms.stream().anyMatch(jvm -> CONCURRENT_COLLECTORS.contains(jvm.collector()));
+            lines.add("Totals during measurement."
+                    + (isConcurrent
+                            ? " ZGC and Shenandoah count concurrent cycles as well as pauses; for pauses, compare safepoint time."
+                            : ""));
+        }
+        return Fact.of("gc", lines).toList();
+    }
+
+    private static String activity(final List<ForkResult> forks, final String end, final String prefix) {
+        if (!isRecorded(forks, prefix + "gc.count")) {
+            return "";
+        }
+        final long count = Math.round(total(forks, prefix + "gc.count"));
+        return end
+                + ' '
+                + Figures.counted(count, "GC")
+                + (count == 0 ? "" : " in " + duration(forks, prefix + "gc"))
+                + (isRecorded(forks, prefix + "safepoint")
+                        ? ", safepoints " + duration(forks, prefix + "safepoint")
+                        : "");
+    }
+
+    private static boolean isRecorded(final List<ForkResult> forks, final String label) {
+        return forks.stream().anyMatch(fork -> fork.secondary(label).isPresent());
+    }
+
+    private static String duration(final List<ForkResult> forks, final String label) {
+        final double ms = total(forks, label);
+        return ms == 0 ? "0 ms" : Figures.duration(ms * NS_PER_MS);
+    }
+
+    private static double total(final List<ForkResult> forks, final String label) {
+        return forks.stream()
+                .mapToDouble(fork -> ForkMetrics.count(fork, label))
+                .sum();
+    }
+}

@@ -1,0 +1,106 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.compare.HostStates;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.Scenario.Member;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Figures;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Stopping;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Suite;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The sentences about time slices, sequential stopping and host states. Stateless. */
+final class MethodSummary {
+    private MethodSummary() {}
+
+    /** Returns how the forks were interleaved and why the run stopped; empty without a manifest or a result. */
+    static String method(final Run run) {
+        return run.hasManifest()
+                        && run.rows().stream().anyMatch(row -> !row.okForks().isEmpty())
+                ? Document.joined(
+                        " ",
+                        slicing(run),
+                        run.manifest().stopping().map(MethodSummary::stopping).orElse(""))
+                : "";
+    }
+
+    private static String slicing(final Run run) {
+        final List<String> sliced = new ArrayList<>();
+        final List<String> unsliced = new ArrayList<>();
+        run.rows()
+                .forEach(row -> row.okForks()
+                        .forEach(fork -> (Slices.isSliced(fork) ? sliced : unsliced)
+                                .add(row.suite()
+                                        .map(Suite::label)
+                                        .orElse(row.key().simpleName()))));
+        if (sliced.isEmpty()) {
+            return "Not time-sliced: one fork at a time.";
+        }
+        final List<String> partly = sliced.stream().filter(unsliced::contains).toList();
+        unsliced.removeAll(sliced);
+        sliced.replaceAll(suite -> partly.contains(suite) ? "part of " + suite : suite);
+        return "Time-sliced: " + String.join(", ", sliced.stream().distinct().toList()) + " (median slice "
+                + Figures.duration(medianNs(run, Slices.DURATION)) + ", boundary "
+                + Figures.duration(medianNs(run, Slices.BOUNDARY)) + ")."
+                + (unsliced.isEmpty()
+                        ? ""
+                        : " Not sliced: "
+                                + String.join(", ", unsliced.stream().distinct().toList()) + '.');
+    }
+
+    private static double medianNs(final Run run, final String label) {
+        final Stream<ForkResult> forks = run.rows().stream().flatMap(row -> row.okForks().stream());
+        return Summary.of(forks.flatMapToDouble(fork -> Arrays.stream(Slices.values(fork, label)))
+                        .filter(ns -> ns > 0)
+                        .toArray())
+                .median();
+    }
+
+    private static String stopping(final Stopping stopping) {
+        final String goal = stopping.precision() > 0 ? "+-" + Figures.percent(stopping.precision()) : "a verdict";
+        return switch (stopping.state()) {
+            case RUNNING -> "";
+            case RESOLVED -> "Stopped when each testable comparison had reached " + goal + '.';
+            case NOTHING_TESTABLE -> "Stopped without reaching " + goal + ", because no comparison can be tested.";
+            case TIME_LIMIT ->
+                "Stopped at the time limit of " + stopping.timeLimitSeconds() + " s, before all comparisons reached "
+                        + goal + " (--full lists them): raise --time-limit, or select a --metric.";
+            case MAX_ROUNDS ->
+                "Stopped at the max number of rounds, before all comparisons reached " + goal
+                        + (stopping.precision() > 0 ? "." : ": use --precision to continue further.");
+        };
+    }
+
+    /** Returns one sentence if ratios of a scenario depend on the host's state. */
+    static Optional<String> hostStates(final RunEvaluation evaluation, final Scenario scenario) {
+        final Metric metric = evaluation.leadMetric(scenario);
+        final List<String> clauses = new ArrayList<>();
+        for (final Member member : scenario.members()) {
+            evaluation
+                    .comparison(member, metric)
+                    .filter(comparison -> comparison.quotient() > 0)
+                    .flatMap(comparison -> HostStates.of(
+                            scenario.member(comparison.baseline()).row(), member.row(), comparison.metric()))
+                    .ifPresent(states -> clauses.add(
+                            member.name() + ' ' + describe(states.near()) + " and " + describe(states.far())));
+        }
+        return clauses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(scenario.fullTitle() + ": the ratio of " + metric.label()
+                        + " depends on core-to-core latency: " + String.join("; ", clauses) + '.');
+    }
+
+    private static String describe(final HostStates.State state) {
+        return Figures.significant(state.ratio()) + " at " + Figures.duration(state.coreToCoreNs());
+    }
+}

@@ -1,0 +1,105 @@
+package io.fizeau.results.validity;
+
+import io.fizeau.results.document.Fields;
+import io.fizeau.results.document.Figures;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A warning about a row, or a reason why it is invalid. Programs use the kind and the values; the text is for people.
+ *
+ * @param values numbers and strings, named as in the template of the kind.
+ */
+public record Finding(FindingKind kind, Severity severity, Map<String, Object> values) {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)(?::([^}]+))?}");
+
+    /** The consequence of a finding. */
+    public enum Severity {
+        /** The row stays valid. */
+        WARNING,
+        /** The row is shown but excluded from comparisons. */
+        INVALID
+    }
+
+    /** Copies the values and keeps their order. */
+    public Finding {
+        values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+    }
+
+    /**
+     * Creates a warning.
+     *
+     * @param values one for each placeholder in the template of the kind, in order.
+     * @throws IllegalArgumentException if the number of values does not match.
+     */
+    public static Finding warning(final FindingKind kind, final Object... values) {
+        return of(kind, false, values);
+    }
+
+    static Finding invalid(final FindingKind kind, final Object... values) {
+        return of(kind, true, values);
+    }
+
+    static Finding of(final FindingKind kind, final boolean invalidates, final Object... values) {
+        final List<String> names = PLACEHOLDER
+                .matcher(kind.template())
+                .results()
+                .map(placeholder -> placeholder.group(1))
+                .toList();
+        if (names.size() != values.length) {
+            throw new IllegalArgumentException(kind + " takes " + names + ", not " + values.length + " values");
+        }
+        final Map<String, Object> named = new LinkedHashMap<>();
+        for (int i = 0; i < values.length; i++) {
+            named.put(names.get(i), values[i]);
+        }
+        return new Finding(kind, invalidates ? Severity.INVALID : Severity.WARNING, named);
+    }
+
+    /** Returns whether the row is invalid because of this finding. */
+    public boolean invalidates() {
+        return severity == Severity.INVALID;
+    }
+
+    /** Returns a few words without values, for a table cell. */
+    public String label() {
+        return kind.label();
+    }
+
+    /** Returns one line with the values and without the name of the row. */
+    public String text() {
+        return PLACEHOLDER.matcher(kind.template()).replaceAll(match -> Matcher.quoteReplacement(render(match)));
+    }
+
+    /** Returns the JSON form: kind, severity, values and text. */
+    public Fields fields() {
+        return new Fields()
+                .with("kind", kind)
+                .with("severity", severity)
+                .with("values", values)
+                .with("text", text());
+    }
+
+    private String render(final MatchResult placeholder) {
+        return render(Objects.requireNonNull(values.get(placeholder.group(1))), placeholder.group(2));
+    }
+
+    private static String render(final Object value, final @Nullable String format) {
+        if (format == null || !(value instanceof Number number)) {
+            return value.toString();
+        }
+        return switch (format) {
+            case "ns" -> Figures.duration(number.doubleValue());
+            case "%" -> Figures.percent(number.doubleValue());
+            case "#" -> Figures.significant(number.doubleValue());
+            default -> Figures.counted(number.longValue(), format);
+        };
+    }
+}

@@ -1,0 +1,183 @@
+package io.fizeau.results.validity;
+
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Metrics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks relations that hold for every correct result. A violation invalidates the row, whose values stay unchanged. */
+final class Invariants {
+    /** Covers the precision of histograms. */
+    private static final double HISTOGRAM_TOLERANCE = 1.002;
+
+    /** Covers the messages in flight at either end of a measured interval. */
+    private static final double IN_FLIGHT_TOLERANCE = 1.01;
+
+    /** Covers the initial burst that a token bucket allows. */
+    private static final double BURST_TOLERANCE = 1.05;
+
+    private static final String MAX = ":max";
+
+    /** With the other faults, the leader keeps responding while a node starts an election. */
+    private static final Set<String> OUTAGES = Set.of("leader-stops", "leader-cut-off");
+
+    private static final Pattern RATE = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
+    private static final Map<String, Double> MBIT_PER_UNIT = Map.of("", 1e-6, "k", 1e-3, "m", 1.0, "g", 1e3);
+
+    private Invariants() {}
+
+    /** Returns the first violation of each invariant. Absent metrics violate nothing. */
+    static Stream<Finding> findings(final Run run, final Row row) {
+        final List<ForkResult> forks = row.okForks();
+        return Stream.of(
+                        Stream.concat(forks.stream().flatMap(Invariants::percentiles), displayedPercentiles(row)),
+                        forks.stream().flatMap(fork -> Stream.concat(durations(row, fork), counters(fork))),
+                        forks.stream().flatMap(fork -> linkRate(run, row, fork)),
+                        rounds(run, row))
+                .flatMap(found -> found.findFirst().stream());
+    }
+
+    /** Returns whether the score counts delivered messages. That of an open loop includes those in buffers and lost ones. */
+    static boolean isStream(final Row row) {
+        return row.suite()
+                .filter(suite -> suite.primaryMetrics().contains(Metrics.THROUGHPUT))
+                .isPresent();
+    }
+
+    private static Stream<Finding> percentiles(final ForkResult fork) {
+        return fork.result().stream()
+                .flatMap(result -> result.secondary().keySet().stream())
+                .filter(label -> label.endsWith(MAX))
+                .sorted()
+                .map(label -> label.substring(0, label.length() - MAX.length()))
+                .flatMap(latency -> ascending(
+                        FindingKind.PERCENTILES_OUT_OF_ORDER,
+                        fork,
+                        HISTOGRAM_TOLERANCE,
+                        Metrics.PERCENTILES.stream()
+                                .map(point -> latency + ':' + point)
+                                .toList()));
+    }
+
+    /** Checks the medians, which can combine values from the JMH file with values from the histogram logs. */
+    private static Stream<Finding> displayedPercentiles(final Row row) {
+        return ascending(
+                FindingKind.PERCENTILES_OUT_OF_ORDER,
+                point -> ForkMetrics.over(row, Percentile.of(row, point)).median(),
+                HISTOGRAM_TOLERANCE,
+                List.of("p50", "p99", "max"));
+    }
+
+    private static Stream<Finding> durations(final Row row, final ForkResult fork) {
+        final String raw = OpenLoopMetrics.isOpenLoop(row) ? "response" : "service";
+        final List<List<String>> chains = new ArrayList<>(List.of(
+                List.of(StallMetrics.CORRECTED + MAX, raw + MAX),
+                List.of("copy:max", "service:max"),
+                List.of("failover:gap", "failover:longest")));
+        // Missing messages have no service time, so they shift the ranks of the response times.
+        for (final String point : OpenLoopMetrics.missing(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {
+            chains.add(List.of("flight:" + point, "service:" + point, "response:" + point));
+            chains.add(List.of(StallMetrics.CORRECTED_LOW + ':' + point, raw + ':' + point));
+        }
+        return Stream.concat(
+                chains.stream()
+                        .flatMap(chain -> ascending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain)),
+                OUTAGES.contains(row.key().param("fault"))
+                        ? ascending(
+                                FindingKind.PART_EXCEEDS_WHOLE,
+                                fork,
+                                IN_FLIGHT_TOLERANCE,
+                                List.of("failover:detection", "failover:gap"))
+                        : Stream.empty());
+    }
+
+    private static Stream<Finding> counters(final ForkResult fork) {
+        final double due = OpenLoopMetrics.count(fork, "due");
+        final double accepted = OpenLoopMetrics.count(fork, "accepted");
+        final double outcomes = Stream.of("onTime", "late", "lost")
+                .mapToDouble(outcome -> OpenLoopMetrics.count(fork, outcome))
+                .sum();
+        if (accepted <= due && outcomes <= accepted) {
+            return Stream.empty();
+        }
+        return Stream.of(Finding.invalid(
+                FindingKind.COUNTERS_INCONSISTENT, Math.round(due), Math.round(accepted), Math.round(outcomes)));
+    }
+
+    /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
+    private static Stream<Finding> linkRate(final Run run, final Row row, final ForkResult fork) {
+        final Matcher rate = RATE.matcher(fork.note("impairment"));
+        if (!rate.find()) {
+            return Stream.empty();
+        }
+        final double linkMbit =
+                Double.parseDouble(rate.group(1)) * MBIT_PER_UNIT.getOrDefault(rate.group(2), Double.NaN);
+        final double goodputMbit = isStreamOverLink(run, row, fork)
+                ? ForkMetrics.perSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
+                : ForkMetrics.secondary(fork, "goodput");
+        return goodputMbit > BURST_TOLERANCE * linkMbit
+                ? Stream.of(Finding.invalid(FindingKind.LINK_RATE_EXCEEDED, goodputMbit, linkMbit))
+                : Stream.empty();
+    }
+
+    private static boolean isStreamOverLink(final Run run, final Row row, final ForkResult fork) {
+        return isStream(row)
+                && fork.note("server").equals("process")
+                && run.transport(row.key())
+                        .filter(transport -> transport.guarantees().contains("cross-host"))
+                        .isPresent();
+    }
+
+    private static Stream<Finding> rounds(final Run run, final Row row) {
+        final int planned = run.manifest().rounds().planned();
+        if (!run.hasManifest() || planned == 0 || run.manifest().sweep().isPresent()) {
+            return Stream.empty();
+        }
+        final List<ForkResult> forks = row.okForks();
+        final long rounds = forks.stream()
+                .mapToInt(fork -> fork.entry().round())
+                .filter(round -> round < planned)
+                .distinct()
+                .count();
+        return rounds == forks.size()
+                ? Stream.empty()
+                : Stream.of(Finding.invalid(FindingKind.FORKS_DO_NOT_MATCH_ROUNDS, forks.size(), rounds));
+    }
+
+    private static Stream<Finding> ascending(
+            final FindingKind kind, final ForkResult fork, final double tolerance, final List<String> labels) {
+        return ascending(kind, label -> ForkMetrics.merged(fork, label), tolerance, labels);
+    }
+
+    private static Stream<Finding> ascending(
+            final FindingKind kind,
+            final ToDoubleFunction<String> durationNs,
+            final double tolerance,
+            final List<String> metrics) {
+        String previous = "";
+        double previousNs = Double.NaN;
+        for (final String metric : metrics) {
+            final double valueNs = durationNs.applyAsDouble(metric);
+            if (previousNs > tolerance * valueNs) {
+                return Stream.of(Finding.invalid(kind, previous, previousNs, metric, valueNs));
+            }
+            if (!Double.isNaN(valueNs)) {
+                previous = metric;
+                previousNs = valueNs;
+            }
+        }
+        return Stream.empty();
+    }
+}

@@ -1,0 +1,107 @@
+package io.fizeau.results;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Suite;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.ToDoubleFunction;
+
+/** Writes a run of any suite from its descriptor alone. Each value has 1% of seeded noise. */
+public final class SuiteRunBuilder {
+    private static final double NOISE = 0.01;
+
+    private final RunFolderBuilder builder;
+    private final SplittableRandom random;
+    private int rounds = 6;
+
+    public SuiteRunBuilder(Path folder) {
+        builder = new RunFolderBuilder(folder);
+        random = new SplittableRandom(folder.getFileName().toString().hashCode());
+        builder.manifest().put("label", folder.getFileName().toString()).put("baseline", "");
+    }
+
+    public RunFolderBuilder folder() {
+        return builder;
+    }
+
+    public SuiteRunBuilder rounds(int count) {
+        rounds = count;
+        return this;
+    }
+
+    /** Adds a variant to the manifest, and returns its node. */
+    public ObjectNode variant(String name) {
+        ArrayNode variants = builder.manifest().withArray("variants");
+        return variants.addObject().put("name", name);
+    }
+
+    /** Adds a row whose primary metrics are their typical values times a factor. */
+    public SuiteRunBuilder row(Suite suite, Map<String, String> params, ToDoubleFunction<Metric> factor) {
+        Map<String, String> all = new HashMap<>(Map.of("transport", "tcp-nio", "messageBytes", "32"));
+        all.putAll(params);
+        String transport = all.getOrDefault("transport", "");
+        if (!builder.manifest().get("transports").findValuesAsText("spec").contains(transport)) {
+            builder.transport(transport, "spinning");
+        }
+        for (int round = 0; round < rounds; round++) {
+            fork(suite, all, round, factor);
+        }
+        return this;
+    }
+
+    public SuiteRunBuilder row(Suite suite, Map<String, String> params, double factor) {
+        return row(suite, params, metric -> factor);
+    }
+
+    private void fork(Suite suite, Map<String, String> params, int round, ToDoubleFunction<Metric> factor) {
+        ObjectNode secondary = JsonNodeFactory.instance.objectNode();
+        ObjectNode primary = result(1000, "ops/s");
+        String distribution = suite.loop() == Suite.Loop.OPEN ? "response:" : "service:";
+        if (suite.primaryMetrics().contains(Metrics.P99)) {
+            secondary.set(distribution + "p50", result(1000, "ns"));
+        }
+        for (Metric metric : suite.primaryMetrics()) {
+            // The tail stays above a median that is ten times worse.
+            double typical = metric.id().equals("p99") ? 100_000 : 1000;
+            double value = typical * factor.applyAsDouble(metric) * (1 + NOISE * random.nextGaussian());
+            if (metric.equals(Metrics.THROUGHPUT) || metric.equals(Metrics.TIME)) {
+                primary = result(value, metric.equals(Metrics.TIME) ? "ns/op" : "ops/s");
+            } else if (Metrics.PERCENTILES.contains(metric.id())) {
+                secondary.set(distribution + metric.id(), result(value, "ns"));
+                secondary.set(distribution + "max", result(1e8, "ns"));
+            } else {
+                secondary.set(metric.id(), result(value, metric.unit()));
+            }
+        }
+        secondary.set(Metrics.CLIENT_CPU.id(), result(700, "ns/op"));
+        secondary.set(Metrics.SERVER_CPU.id(), result(800, "ns/op"));
+        builder.fork(
+                round,
+                "io.fizeau.bench.suite." + suite.benchmark()
+                        + (suite.benchmark().contains(".") ? "" : ".any"),
+                params,
+                suite.primaryMetrics().contains(Metrics.TIME) ? "avgt" : "thrpt",
+                primary.toString(),
+                secondary.toString());
+        if (params.containsKey("impair")) {
+            builder.note("link", "tun").note("link.verdict", "ok");
+        }
+    }
+
+    private static ObjectNode result(double value, String unit) {
+        ObjectNode node =
+                JsonNodeFactory.instance.objectNode().put("score", value).put("scoreUnit", unit);
+        node.putArray("rawData").addArray().add(value);
+        return node;
+    }
+
+    public Path write() {
+        return builder.write();
+    }
+}

@@ -1,0 +1,288 @@
+package io.fizeau.results.cli;
+
+import static io.fizeau.results.cli.RunCommands.execute;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.SuiteRunBuilder;
+import io.fizeau.results.cli.RunCommands.Outcome;
+import io.fizeau.results.compare.Gate;
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Grid;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Aggregation;
+import io.fizeau.results.suite.Direction;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Plan;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import io.fizeau.results.table.RunTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What every suite gets from its descriptor. A new suite is covered without a change to this test. */
+class EverySuiteTest {
+    private static final Suite PLUG_IN = Suite.builder("locks", "LockBenchmark.contended", "Locks", Plan.STANDARD)
+            .compares("lock")
+            .primary(Metric.higherIsBetter("lock:fairness", "fairness", "points"))
+            .build();
+
+    private static final Pattern VALUE = Pattern.compile("(?:~|>=)?([\\d.]+)([kMG]?)(?: (\\S+)|/s)?");
+    private static final Map<String, Double> SCALES =
+            Map.of("k", 1e3, "M", 1e6, "G", 1e9, "us", 1e3, "ms", 1e6, "s", 1e9);
+
+    @TempDir
+    private Path temp;
+
+    static Stream<Suite> suites() {
+        return Stream.concat(Suites.installed().stream(), Stream.of(PLUG_IN));
+    }
+
+    static Stream<Arguments> primaryMetrics() {
+        return suites().flatMap(suite -> suite.primaryMetrics().stream().map(metric -> Arguments.of(suite, metric)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("primaryMetrics")
+    void shouldFailTheGateIfAVariantIsTenTimesWorse(Suite suite, Metric metric) {
+        Path run = variants(suite, tenTimesWorse(metric));
+
+        Outcome outcome = execute("show", run, "--fail-on-regression");
+
+        assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(outcome.errors())
+                .filteredOn(line -> line.startsWith("Worse: new"))
+                .singleElement()
+                .asString()
+                .contains(metric.label());
+        assertThat(summary(outcome))
+                .contains(suite.title())
+                .containsPattern("(" + Pattern.quote(metric.label())
+                        + " compared with old [^:]*: new is worse \\([^,]*, |Worse: new in "
+                        + Pattern.quote(metric.label()) + " \\()(9\\.\\d+|10\\.\\d) times");
+        assertThat(outcome.out()).containsPattern("(?m)^new .*worse$");
+        assertThat(RunResults.read(run).gate().outcome()).isEqualTo(Gate.Outcome.REGRESSED);
+        assertThat(execute("show", run, "--fail-on-regression", "--baseline=new")
+                        .status())
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @MethodSource("primaryMetrics")
+    void shouldFailTheGateIfARunIsTenTimesWorse(Suite suite, Metric metric) {
+        Outcome outcome = execute(
+                "compare",
+                run("base0", suite).row(suite, Map.of(), 1).write(),
+                run("candidate0", suite)
+                        .row(suite, Map.of(), tenTimesWorse(metric))
+                        .write(),
+                "--more-base",
+                run("base1", suite).row(suite, Map.of(), 1).write(),
+                "--more-candidate",
+                run("candidate1", suite)
+                        .row(suite, Map.of(), tenTimesWorse(metric))
+                        .write(),
+                "--fail-on-regression");
+
+        assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(summary(outcome))
+                .contains("is worse: " + metric.label())
+                .containsPattern("(9\\.\\d+|10\\.\\d) times");
+    }
+
+    @ParameterizedTest
+    @MethodSource("primaryMetrics")
+    void shouldFailTheGateIfAValueOfTheComparedParameterIsTenTimesWorse(Suite suite, Metric metric) {
+        SuiteRunBuilder run = run("run", suite)
+                .row(suite, Map.of(suite.comparedParameter(), "a"), 1)
+                .row(suite, Map.of(suite.comparedParameter(), "b"), tenTimesWorse(metric));
+        run.folder().bare("b", "a");
+
+        Outcome outcome = execute("show", run.write(), "--fail-on-regression");
+
+        assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(summary(outcome))
+                .contains("compared with a ", metric.label())
+                .containsIgnoringCase("worse");
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldPassTheGateAndWriteTidyRecordsIfNothingChanged(Suite suite) throws IOException {
+        Path run = variants(suite, metric -> 1);
+
+        Outcome outcome = execute("show", run, "--fail-on-regression", "--format=json");
+
+        assertThat(outcome.status()).isZero();
+        List<String> header = List.of(execute("show", run, "--format=csv")
+                .out()
+                .lines()
+                .findFirst()
+                .orElseThrow()
+                .split(",", -1));
+        List<String> primary = new ArrayList<>();
+        for (JsonNode record : new ObjectMapper().readTree(outcome.out()).path("records")) {
+            assertThat(record.fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(header);
+            if (record.path("primary").asBoolean()
+                    && record.path("variant").asText().equals("new")) {
+                primary.add(record.path("metric").asText());
+                assertThat(record.path("baseline").asText()).isEqualTo("old");
+                assertThat(record.path("ratio").asDouble())
+                        .isCloseTo(
+                                record.path("value").asDouble()
+                                        / record.path("baseline_value").asDouble(),
+                                withinPercentage(1e-6))
+                        .isBetween(
+                                record.path("ratio_low").asDouble(),
+                                record.path("ratio_high").asDouble());
+            }
+        }
+        assertThat(primary)
+                .isEqualTo(suite.primaryMetrics().stream().map(Metric::id).toList());
+    }
+
+    @Test
+    void shouldRejectASuiteWithoutAPrimaryMetricThatCanGetAVerdict() {
+        Suite.Builder suite = Suite.builder("future", "FutureBenchmark", "Future", Plan.STANDARD);
+
+        assertThatThrownBy(suite::build).hasMessage("suite future declares no primary metric");
+        assertThatThrownBy(suite.primary(Metric.descriptive("count", "#"))::build)
+                .hasMessageContaining("better direction");
+        assertThatThrownBy(suite.primary(Metrics.P50.withAggregation(Aggregation.MAX))::build)
+                .hasMessageContaining("geometric mean");
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldPrintARatioThatIsTheQuotientOfThePrintedValuesEvenIfRoundsAreMissing(Suite suite) {
+        SuiteRunBuilder run = run("run", suite);
+        run.variant("old");
+        run.variant("new");
+        int[] calls = {0};
+        run.rounds(9).row(suite, Map.of("variant", "old"), metric -> calls[0]++ % 5 == 0 ? 8 : 1);
+        run.rounds(8).row(suite, Map.of("variant", "new"), metric -> calls[0]++ % 7 == 0 ? 9 : 2);
+        // One failed fork leaves the row valid.
+        ObjectNode failed = run.folder().manifest().withArray("forks").get(9).deepCopy();
+        run.folder().manifest().withArray("forks").add(failed.put("round", 8).put("status", "FAILED"));
+
+        assertThat(checkRatios(run.write())).isEqualTo(2);
+    }
+
+    @Test
+    void shouldPrintRatiosThatAreTheQuotientsOfThePrintedValuesInTheReferenceRuns() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("reference"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".zip") && !file.endsWith("sweep.zip"))
+                            .mapToInt(EverySuiteTest::checkRatios)
+                            .sum())
+                    .isGreaterThan(200);
+        }
+    }
+
+    /** Checks the first screen and the full tables as a reader would, and returns the number of ratios. */
+    private static int checkRatios(Path run) {
+        RunTable table = RunTable.of(RunReader.read(run));
+        int checked = 0;
+        for (boolean isShort : List.of(true, false)) {
+            for (Document.Table each : table.document(isShort).tables()) {
+                List<String> headings =
+                        each.grid().columns().stream().map(Grid.Column::heading).toList();
+                if (headings.contains("ratio") && !headings.contains("candidate")) {
+                    checked += checkRatios(table, headings, each.grid().lines());
+                }
+            }
+        }
+        return checked;
+    }
+
+    private static int checkRatios(RunTable table, List<String> headings, List<List<String>> lines) {
+        int checked = 0;
+        int start = 0;
+        for (int i = 0; i < lines.size(); i++) {
+            List<String> line = lines.get(i);
+            if (line.size() == 1) {
+                start = i;
+            } else if (VALUE.matcher(line.get(headings.indexOf("ratio"))).matches()) {
+                Matcher heading = Pattern.compile(".*ratio of (.*?)(?: to (.*))?")
+                        .matcher(lines.get(start).get(0));
+                assertThat(heading.matches()).isTrue();
+                String name = heading.group(2) == null ? line.get(headings.indexOf("to")) : heading.group(2);
+                List<String> baseline = lines.stream()
+                        .skip(start)
+                        .filter(other -> other.get(0).equals(name))
+                        .findFirst()
+                        .orElseThrow();
+                int column = column(table, headings, heading.group(1));
+                assertThat(number(line.get(headings.indexOf("ratio"))))
+                        .as("%s: %s and %s", table.evaluation().run().name(), line, baseline)
+                        .isCloseTo(number(line.get(column)) / number(baseline.get(column)), withinPercentage(1.5));
+                checked++;
+            }
+        }
+        return checked;
+    }
+
+    private static int column(RunTable table, List<String> headings, String label) {
+        Stream<String> declared = table.evaluation().run().suites().stream()
+                .flatMap(suite -> suite.columns().stream())
+                .filter(column -> column.metrics().get(0).label().equals(label))
+                .map(column -> column.heading());
+        return Stream.concat(Stream.of(label.replace("stall-", ""), "raw " + label), declared)
+                .mapToInt(headings::indexOf)
+                .filter(index -> index >= 0)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static double number(String cell) {
+        Matcher value = VALUE.matcher(cell);
+        assertThat(value.matches()).as(cell).isTrue();
+        return Double.parseDouble(value.group(1))
+                * SCALES.getOrDefault(value.group(2), 1.0)
+                * SCALES.getOrDefault(String.valueOf(value.group(3)), 1.0);
+    }
+
+    private static ToDoubleFunction<Metric> tenTimesWorse(Metric worse) {
+        return metric -> !metric.equals(worse) ? 1 : metric.better() == Direction.LESS ? 10 : 0.1;
+    }
+
+    private Path variants(Suite suite, ToDoubleFunction<Metric> factor) {
+        SuiteRunBuilder run = run("run", suite);
+        run.variant("old").put("against", "HEAD~1");
+        run.variant("new");
+        return run.row(suite, Map.of("variant", "old"), 1)
+                .row(suite, Map.of("variant", "new"), factor)
+                .write();
+    }
+
+    private SuiteRunBuilder run(String name, Suite suite) {
+        SuiteRunBuilder run = new SuiteRunBuilder(temp.resolve(name));
+        if (!Suites.builtIn().contains(suite)) {
+            run.folder().manifest().set("suites", new ObjectMapper().valueToTree(List.of(suite)));
+        }
+        return run;
+    }
+
+    /** Returns the text before the first table, on one line. */
+    private static String summary(Outcome outcome) {
+        return outcome.out().substring(0, outcome.out().indexOf("\n\n")).replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,252 @@
+package io.fizeau.results.compare;
+
+import static io.fizeau.results.suite.Suites.ROUND_TRIP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.SuiteRunBuilder;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.Suites;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunEvaluationTest {
+    @TempDir
+    private Path temp;
+
+    private SuiteRunBuilder run;
+
+    @BeforeEach
+    void setUp() {
+        run = new SuiteRunBuilder(temp.resolve("run"));
+    }
+
+    @Test
+    void shouldCompareWithTheFirstTransportWhateverItsWaitStrategy() {
+        run.folder()
+                .transport("inproc", "spinning")
+                .transport("aeron-udp", "spinning")
+                .transport("tcp-blocking", "blocking");
+        transports("tcp-blocking", "inproc", "aeron-udp?mtu=8192", "aeron-udp", "tcp-nio");
+
+        assertThat(pairs(""))
+                .containsExactly("tcp-blocking/aeron-udp", "aeron-udp?mtu=8192/aeron-udp", "tcp-nio/aeron-udp");
+    }
+
+    @Test
+    void shouldKeepTcpAsTheBaselineOfARunThatNamesNone() {
+        run.folder().manifest().remove("baseline");
+        transports("aeron-udp", "tcp-blocking", "tcp-nio");
+
+        assertThat(pairs("")).containsExactly("aeron-udp/tcp-nio", "tcp-blocking/tcp-nio");
+    }
+
+    @Test
+    void shouldPreferTheGivenBaselineToThatOfTheManifest() {
+        run.folder().manifest().put("baseline", "b");
+        transports("a", "b", "inproc");
+
+        assertThat(pairs("")).containsExactly("a/b");
+        assertThat(pairs("inproc")).containsExactly("a/inproc", "b/inproc");
+        assertThatThrownBy(() -> pairs("c"))
+                .isInstanceOf(ResultsException.class)
+                .hasMessage("--baseline c is not in this run; known: a, b, inproc");
+    }
+
+    @Test
+    void shouldCompareTheDeclaredParameterInThePlannedOrder() {
+        run.folder()
+                .manifest()
+                .putObject("order")
+                .putArray("policy")
+                .add("random")
+                .add("least");
+        for (String load : List.of("0.9", "0.3")) {
+            run.row(suite("BalancingBenchmark"), Map.of("policy", "least", "load", load), 1);
+            run.row(suite("BalancingBenchmark"), Map.of("policy", "random", "load", load), 2);
+        }
+
+        assertThat(pairs("")).containsExactly("least/random", "least/random");
+        assertThat(evaluate("").scenarios())
+                .extracting(Scenario::title)
+                .containsExactly("32 B, tcp-nio, load=0.3", "32 B, tcp-nio, load=0.9");
+    }
+
+    @Test
+    void shouldCompareALayerWithItsOwnTransport() {
+        for (String spec : List.of("a", "a+raft", "b", "b+raft", "c+raft")) {
+            run.row(suite("ConsensusBenchmark.commits"), Map.of("transport", spec), 1);
+            run.folder().bare(spec, spec.contains("+") ? spec.substring(0, 1) : "");
+        }
+
+        assertThat(pairs("")).containsExactly("a+raft/a", "b+raft/b");
+        assertThat(pairs("a+raft")).hasSize(4).allMatch(pair -> pair.endsWith("/a+raft"));
+    }
+
+    @Test
+    void shouldCompareVariantsPerTransportIfTheySetNone() {
+        for (String variant : List.of("base", "candidate")) {
+            run.variant(variant);
+            run.row(ROUND_TRIP, Map.of("variant", variant, "transport", "a"), 1);
+            run.row(ROUND_TRIP, Map.of("variant", variant, "transport", "b"), 9);
+        }
+
+        assertThat(evaluate("").comparisons())
+                .hasSize(4)
+                .allMatch(comparison -> comparison
+                        .row()
+                        .transport()
+                        .equals(comparison.baseline().transport()));
+        assertThat(pairs("candidate")).containsExactly("base/candidate", "base/candidate");
+    }
+
+    @Test
+    void shouldStripTheTransportOfAVariantFromTheScenario() {
+        for (String spec : List.of("tcp-nio", "aeron-udp?mtu=8192")) {
+            String variant = spec.substring(0, 3);
+            run.variant(variant).put("transport", spec);
+            run.row(suite("ConsensusBenchmark.commits"), Map.of("variant", variant, "transport", spec), 1);
+            run.row(suite("ConsensusBenchmark.commits"), Map.of("variant", variant, "transport", spec + "+raft"), 1);
+        }
+
+        assertThat(pairs("")).containsExactly("aer/tcp", "aer/tcp");
+        assertThat(evaluate("").scenarios())
+                .extracting(Scenario::title)
+                .containsExactlyInAnyOrder("32 B", "32 B, +raft");
+    }
+
+    @Test
+    void shouldMatchTcpSettingsWhereTheBaselineHasThem() {
+        for (String variant : List.of("g1", "zgc")) {
+            run.variant(variant).put("transport", "tcp-nio");
+            for (String congestion : List.of("bbr", "cubic")) {
+                run.row(suite("GoodputBenchmark"), Map.of("variant", variant, "congestion", congestion), 1);
+            }
+        }
+        run.variant("aeron").put("transport", "aeron-udp");
+        run.row(
+                suite("GoodputBenchmark"),
+                Map.of("variant", "aeron", "transport", "aeron-udp", "congestion", "host"),
+                1);
+
+        assertThat(pairs("")).containsExactly("zgc bbr/g1 bbr", "zgc cubic/g1 cubic", "aeron/g1 bbr");
+    }
+
+    @Test
+    void shouldOrderLinksByTheirNumbers() {
+        List<String> links =
+                List.of("loss=0.1%:delay=1ms", "loss=5%:delay=2ms", "loss=5%:delay=10ms", "loss=20%:delay=1ms");
+        for (int i = links.size() - 1; i >= 0; i--) {
+            run.row(ROUND_TRIP, Map.of("impair", links.get(i)), 1);
+        }
+
+        assertThat(evaluate("").scenarios())
+                .extracting(scenario -> scenario.key().param("impair"))
+                .isEqualTo(links);
+    }
+
+    @Test
+    void shouldPairByRoundAndNotByPosition() {
+        RunFolderBuilder builder = run.folder().transport("a", "spinning").transport("b", "spinning");
+        for (int round = 0; round < 6; round++) {
+            builder.closed(round, "a", 1000.0 * (round + 1)).closed(5 - round, "b", 1100.0 * (6 - round));
+        }
+
+        Comparison p50 = evaluate("").comparisons().get(0);
+
+        assertThat(p50.ratio().sdLog()).isCloseTo(0, within(1e-9));
+        assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
+    }
+
+    @Test
+    void shouldExcludeAnInvalidRowFromHolmsFamilyAndLeaveTheGateUndecided() {
+        transports("a", "b", "c");
+        run.folder().kit(1, "FAILED", "shouldKeepOrder");
+
+        RunEvaluation evaluation = evaluate("");
+
+        assertThat(evaluation.comparisons().get(0).verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(evaluation.comparisons().get(0).quotient()).isNaN();
+        assertThat(evaluation.comparisons().get(2).family()).isEqualTo(2);
+        assertThat(evaluation.gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluation.gate().lines()).contains("No verdict: b (Round trip, 32 B): p50: the row is invalid.");
+        assertThat(evaluate("b").comparisons()).extracting(Comparison::verdict).containsOnly(Verdict.INVALID_BASELINE);
+        assertThat(evaluate("b").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+    }
+
+    @Test
+    void shouldLeaveTheGateUndecidedWithoutAComparisonOrWithTooFewRounds() {
+        run.rounds(3);
+        transports("a");
+        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+
+        run.row(ROUND_TRIP, Map.of("transport", "b"), 10);
+        assertThat(evaluate("").comparisons()).extracting(Comparison::verdict).containsOnly(Verdict.TOO_FEW_ROUNDS);
+        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+    }
+
+    @Test
+    void shouldLeaveTheGateUndecidedIfAVariantLacksAScenarioOrTheRunIsIncomplete() {
+        run.variant("old");
+        run.variant("new");
+        run.row(ROUND_TRIP, Map.of("variant", "old"), 1).row(ROUND_TRIP, Map.of("variant", "new"), 1);
+        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.PASSED);
+
+        run.row(Suites.ONE_WAY, Map.of("variant", "old"), 1).folder().incomplete("interrupted");
+        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluate("").gate().lines())
+                .contains(
+                        "No verdict: new (Throughput, 32 B, tcp-nio): not measured.",
+                        "No verdict: the run is incomplete.");
+    }
+
+    @Test
+    void shouldApplyTheThresholdOfEachMetricUnlessOneIsGiven() {
+        run.row(ROUND_TRIP, Map.of("transport", "a"), 1).row(ROUND_TRIP, Map.of("transport", "b"), 1.06);
+
+        assertThat(evaluate("").comparisons())
+                .extracting(Comparison::verdict)
+                .containsExactly(Verdict.WORSE, Verdict.EQUIVALENT);
+        assertThat(RunEvaluation.of(
+                                RunReader.read(run.write()),
+                                "",
+                                new ComparisonOptions(List.of("p50", "max"), OptionalDouble.of(0.2)))
+                        .comparisons())
+                .extracting(Comparison::verdict)
+                .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED);
+    }
+
+    private static Suite suite(String benchmark) {
+        return Suites.of(benchmark).orElseThrow();
+    }
+
+    private void transports(String... specs) {
+        for (String spec : specs) {
+            run.row(ROUND_TRIP, Map.of("transport", spec), 1);
+        }
+    }
+
+    private RunEvaluation evaluate(String baseline) {
+        return RunEvaluation.of(RunReader.read(run.write()), baseline, ComparisonOptions.DEFAULT);
+    }
+
+    /** Returns "row/baseline" for each row that has a baseline. */
+    private List<String> pairs(String baseline) {
+        return evaluate(baseline).scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream()
+                        .flatMap(member -> member.baseline().stream()
+                                .map(key -> member.name()
+                                        + '/'
+                                        + scenario.member(key).name())))
+                .toList();
+    }
+}

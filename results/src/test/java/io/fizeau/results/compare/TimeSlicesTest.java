@@ -1,0 +1,141 @@
+package io.fizeau.results.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.RunResults;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.Slices;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.SplittableRandom;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Evaluates time-sliced runs on a host that changes between two states every ten cycles. */
+class TimeSlicesTest {
+    private static final int CYCLES = 40;
+
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void shouldResolveTwoPercentAlthoughTheHostChangesBySixty() {
+        Path run = roundTrips(1.02, 1.02).write();
+
+        Comparison p50 = RunEvaluation.of(RunReader.read(run)).comparisons().get(0);
+
+        assertThat(p50.quotient()).isCloseTo(1.02, withinPercentage(0.3));
+        assertThat(p50.ratio().halfWidth()).isLessThan(0.005);
+        assertThat(RunResults.read(run).firstScreen())
+                .contains("Time-sliced: roundtrip")
+                .doesNotContain("depends on");
+    }
+
+    @Test
+    void shouldReportTheRatioOfEachHostState() {
+        String screen = RunResults.read(roundTrips(1.2, 0.8).write()).firstScreen();
+
+        assertThat(screen.replaceAll("\\s+", " "))
+                .contains("the ratio of p50 depends on core-to-core latency: aeron-udp 1.20 at 80.0 ns and 0.80");
+    }
+
+    @Test
+    void shouldWidenTheIntervalOfASequentialRunAndEvaluateItWhileIncomplete() {
+        RunFolderBuilder run = roundTrips(1.02, 1.02);
+        double fixed = RunEvaluation.of(RunReader.read(run.write()))
+                .comparisons()
+                .get(0)
+                .ratio()
+                .halfWidth();
+        run.rounds(8, 6).incomplete("running").manifest().putObject("stopping").put("precision", 0);
+
+        RunEvaluation interim = RunResults.interim(run.write(), ComparisonOptions.DEFAULT);
+
+        // t(0.995, 5) / t(0.975, 5)
+        assertThat(interim.comparisons().get(0).ratio().halfWidth() / fixed).isCloseTo(1.569, withinPercentage(1));
+        assertThat(new SequentialRule(0, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
+                .isEmpty();
+        assertThat(new SequentialRule(fixed, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
+                .hasSize(2);
+    }
+
+    @Test
+    void shouldGiveNoVerdictOnAPercentileBeyondP99() {
+        ComparisonOptions options = new ComparisonOptions(List.of("p99", "p99.9"), OptionalDouble.empty());
+
+        assertThat(RunResults.interim(roundTrips(1, 1).write(), options).comparisons())
+                .extracting(Comparison::verdict)
+                .containsExactly(Verdict.EQUIVALENT, Verdict.UNCERTAIN);
+    }
+
+    @Test
+    void shouldTakeThroughputFromTotalsSoThatARarePauseCounts() {
+        RunFolderBuilder run = new RunFolderBuilder(folder).transport("tcp-nio", "spinning");
+        // Every slice delivers 20 messages. One takes 800 ms instead of 20 ms.
+        run.fork(
+                0,
+                RunFolderBuilder.ONE_WAY,
+                Map.of("transport", "tcp-nio"),
+                "thrpt",
+                result("ops/s", cycle -> cycle == 7 ? 25 : 1000),
+                "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> cycle == 7 ? 800e6 : 20e6) + '}');
+
+        double rate = ForkMetrics.perSecond(
+                RunReader.read(run.write()).rows().get(0).okForks().get(0));
+
+        assertThat(rate).isCloseTo(800 / 1.58, withinPercentage(0.01));
+    }
+
+    private RunFolderBuilder roundTrips(double nearRatio, double farRatio) {
+        RunFolderBuilder run =
+                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
+        for (int round = 0; round < 6; round++) {
+            fork(run, round, "tcp-nio", 10_000, 16_000);
+            fork(run, round, "aeron-udp", 10_000 * nearRatio, 16_000 * farRatio);
+        }
+        return run;
+    }
+
+    private void fork(RunFolderBuilder run, int round, String transport, double nearNs, double farNs) {
+        IntToDoubleFunction isFar = cycle -> (cycle + round) / 10 % 2;
+        String secondary = "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6)
+                + ", \"" + Slices.CORE_TO_CORE + "\": " + result("ns", cycle -> 80 + 240 * isFar.applyAsDouble(cycle))
+                + ", \"" + Slices.MEDIAN + "\": "
+                + result(
+                        "ns",
+                        cycle ->
+                                (isFar.applyAsDouble(cycle) > 0 ? farNs : nearNs) * (1 + 0.005 * random.nextGaussian()))
+                // The median of the whole histogram jumps between the two states.
+                + ", \"service:p50\": " + scalar(random.nextBoolean() ? nearNs : farNs)
+                + ", \"service:p99\": " + scalar(1e5)
+                + ", \"service:p99.9\": " + scalar(2e5)
+                + ", \"service:max\": " + scalar(1e6) + '}';
+        run.fork(
+                        round,
+                        RunFolderBuilder.CLOSED,
+                        Map.of("transport", transport, "messageBytes", "32"),
+                        "sample",
+                        result("ns/op", cycle -> nearNs),
+                        secondary)
+                .note(Slices.GROUP_NOTE, Integer.toString(2 * round));
+    }
+
+    private static String result(String unit, IntToDoubleFunction ofCycle) {
+        double[] values = IntStream.range(0, CYCLES).mapToDouble(ofCycle).toArray();
+        return "{\"score\": 1, \"scoreUnit\": \"" + unit + "\", \"rawData\": [" + Arrays.toString(values) + "]}";
+    }
+
+    private static String scalar(double valueNs) {
+        return "{\"score\": " + valueNs + ", \"scoreUnit\": \"ns\", \"rawData\": [[" + valueNs + "]]}";
+    }
+}

@@ -1,0 +1,124 @@
+package io.fizeau.results.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.run.RunReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The derived values in the columns of the built-in suites. */
+class SuiteTableTest {
+    @TempDir
+    private Path temp;
+
+    private RunFolderBuilder builder;
+
+    @BeforeEach
+    void setUp() {
+        builder = new RunFolderBuilder(temp)
+                .transport("tcp-nio", "spinning")
+                .transport("tls-nio", "spinning")
+                .bare("tls-nio", "tcp-nio");
+    }
+
+    @Test
+    void shouldShowTheGoodputModelOnlyForItsCongestionControl() {
+        for (String congestion : List.of("reno", "bbr")) {
+            builder.overLink(
+                    0,
+                    "GoodputBenchmark.oneWay",
+                    link("loss=1%", congestion),
+                    Map.of("goodput", 14.0, "theory:pftk", 7.0));
+        }
+
+        assertThat(text()).contains("tcp-nio reno 14.0 Mbit/s 7.00 Mbit/s pftk 2.00 ", "tcp-nio bbr 14.0 Mbit/s - - ");
+    }
+
+    @Test
+    void shouldCompareTheDelayOfALossWithTheRecoveryThatActsFirst() {
+        builder.overLink(
+                0,
+                "LossRecoveryBenchmark.offered",
+                link("loss=1%", "cubic"),
+                Map.of("hit.estimated:p50", 6e6, "theory:extra.sack", 3.0, "theory:extra.rto", 200.0));
+        builder.overLink(
+                0,
+                "LossRecoveryBenchmark.closed",
+                link("loss=1%", "cubic"),
+                Map.of("hit.estimated:p50", 2e8, "theory:extra.rto", 200.0));
+
+        assertThat(text()).contains("3.00 ms sack 2.00 ", "200 ms rto 1.00 ");
+    }
+
+    @Test
+    void shouldSummariseTheSameLinkWithoutLoss() {
+        builder.overLink(0, "LossRecoveryBenchmark.offered", link("delay=2ms", "cubic"), Map.of("response:p99", 4.5e6));
+        builder.overLink(
+                0, "LossRecoveryBenchmark.offered", link("loss=1%:delay=2ms", "cubic"), Map.of("response:p99", 1e7));
+
+        assertThat(text())
+                .contains(
+                        "link loss=1%:delay=2ms: p99 is 10.0 ms for tcp-nio cubic. Without loss, p99 is 4.50 ms for tcp-nio cubic.");
+    }
+
+    @Test
+    void shouldPrintMillisecondsAsADuration() {
+        builder.overLink(
+                0,
+                "BlackoutBenchmark.streamed",
+                link("delay=1ms", "host"),
+                Map.of("blackout:first", 0.4, "blackout:recovered", 55.0));
+
+        assertThat(text()).contains("tcp-nio 55.0 ms 400 us ");
+    }
+
+    @Test
+    void shouldShowTheTimeThatSecurityAddsToEachMessage() {
+        builder.figures(
+                        0,
+                        "SecurityBenchmark.closed",
+                        Map.of("transport", "tcp-nio"),
+                        1,
+                        Map.of("service:p50", 8e3, "service:max", 9e4))
+                .figures(
+                        0,
+                        "SecurityBenchmark.closed",
+                        Map.of("transport", "tls-nio"),
+                        1,
+                        Map.of("service:p50", 12e3, "service:max", 9e4))
+                .figures(0, "SecurityBenchmark.oneWay", Map.of("transport", "tcp-nio"), 1_000_000, Map.of())
+                .figures(0, "SecurityBenchmark.oneWay", Map.of("transport", "tls-nio"), 500_000, Map.of());
+
+        assertThat(text()).contains(" 4.00 us 1.50 ", "500k/s 1.00 us 0.500 ");
+    }
+
+    @Test
+    void shouldOrderConnectionsByTheirNumberAndShowTheirMemory() {
+        for (String connections : List.of("10000", "900")) {
+            builder.figures(
+                    0,
+                    "ConnectionBenchmark.echoed",
+                    Map.of("transport", "tcp-nio", "connections", connections),
+                    123_000,
+                    Map.of("client:memory.heap", 1_500.0, "client:memory.outside", 400.0));
+        }
+
+        assertThat(text()).contains("connections=900 tcp-nio 123k/s 1500 B/400 B yes connections=10000 tcp-nio");
+    }
+
+    private String text() {
+        return OutputFormat.TEXT
+                .write(RunTable.of(RunReader.read(builder.write())), false)
+                .replaceAll("\\s+", " ");
+    }
+
+    private static Map<String, String> link(String impair, String congestion) {
+        return Map.of("transport", "tcp-nio", "impair", impair, "congestion", congestion);
+    }
+}

@@ -1,0 +1,131 @@
+package io.fizeau.results.validity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.table.RunTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class InvariantsTest {
+    /** This reference run was measured by a build that subtracted host stalls from the failover gap. */
+    private static final String FAULTY_FAILOVER_COMMIT = "28a9c975c9";
+
+    @TempDir
+    private Path temp;
+
+    @ParameterizedTest
+    @CsvSource({
+        "PERCENTILES_OUT_OF_ORDER, response:p99, response:max",
+        "PERCENTILES_OUT_OF_ORDER, corrected:p50, corrected:max",
+        "PART_EXCEEDS_WHOLE, service:p50, response:p50",
+        "PART_EXCEEDS_WHOLE, corrected.low:p99, response:p99",
+        "PART_EXCEEDS_WHOLE, failover:detection, failover:gap",
+        "COUNTERS_INCONSISTENT, ledger:accepted, ledger:due",
+        "LINK_RATE_EXCEEDED, goodput, unrelated"
+    })
+    void shouldInvalidateWithoutClamping(final FindingKind kind, final String metric, final String limit) {
+        final Run equal = run(Map.of(metric, 10.0, limit, 10.0));
+        assertThat(Validity.of(equal, equal.rows().get(0)).reasons()).isEmpty();
+
+        final Run run = run(Map.of(metric, 11.0, limit, 10.0));
+        final Row row = run.rows().get(0);
+        assertThat(Invariants.findings(run, row)).extracting(Finding::kind).containsExactly(kind);
+        assertThat(Validity.of(run, row).isValid()).isFalse();
+        assertThat(ForkMetrics.merged(row.forks().get(0), metric)).isEqualTo(11);
+    }
+
+    @Test
+    void shouldRejectTwoForksInOneRound() {
+        final Run run = RunReader.read(new RunFolderBuilder(temp)
+                .closed(0, "udp", 100)
+                .closed(0, "udp", 100)
+                .write());
+        assertThat(Invariants.findings(run, run.rows().get(0)))
+                .extracting(Finding::kind)
+                .containsExactly(FindingKind.FORKS_DO_NOT_MATCH_ROUNDS);
+    }
+
+    @Test
+    void shouldStateTheRoundsThatHaveForks() {
+        final Run run = RunReader.read(new RunFolderBuilder(temp)
+                .closed(0, "udp", 100)
+                .closed(3, "udp", 100)
+                .rounds(6, 6)
+                .write());
+        assertThat(RunTable.of(run).document(true).title()).endsWith(", 2 rounds");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cross-host, process, 39000, true",
+        "cross-host, process, 45000, false",
+        "cross-host, thread, 45000, true",
+        "reliable, process, 45000, true"
+    })
+    void shouldLimitThroughputOnlyIfItCrossesTheLink(
+            final String guarantee, final String server, final double perSecond, final boolean isValid) {
+        final Run run = RunReader.read(new RunFolderBuilder(temp)
+                .transport("any", "spinning", guarantee)
+                .oneWay(0, "any", "gathered", perSecond)
+                .note("link", "tun")
+                .note("link.status", "OK")
+                .note("impairment", "rate=10mbit")
+                .note("server", server)
+                .write());
+        assertThat(Validity.of(run, run.rows().get(0)).isValid()).isEqualTo(isValid);
+    }
+
+    static List<Path> referenceRuns() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("reference"))) {
+            return files.filter(file -> file.toString().endsWith(".zip"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("referenceRuns")
+    void shouldHoldInEveryReferenceRun(final Path file) {
+        final Run run = RunReader.read(file);
+        final boolean isKnownFaulty = file.endsWith("failover.zip")
+                && run.manifest().build().getOrDefault("gitCommit", "").startsWith(FAULTY_FAILOVER_COMMIT);
+        assertThat(run.rows().stream()
+                        .flatMap(row -> Invariants.findings(run, row))
+                        .map(finding -> finding.values().getOrDefault("metric", finding.kind()))
+                        .distinct())
+                .isEqualTo(isKnownFaulty ? List.of("failover:detection") : List.of());
+        for (final Row row : run.rows()) {
+            assertThat(Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
+                            .map(metric -> MetricValue.of(row, metric).value())
+                            .filter(Double::isFinite))
+                    .as("%s", row.key())
+                    .isSorted();
+        }
+    }
+
+    private Run run(final Map<String, Double> metrics) {
+        return RunReader.read(new RunFolderBuilder(temp)
+                .overLink(
+                        0,
+                        "OpenLoopBenchmark.offered",
+                        Map.of("fault", "leader-stops", "impair", "delay=1ms:rate=10mbit"),
+                        metrics)
+                .write());
+    }
+}

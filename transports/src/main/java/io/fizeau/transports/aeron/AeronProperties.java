@@ -1,0 +1,48 @@
+package io.fizeau.transports.aeron;
+
+import io.aeron.Aeron;
+import io.aeron.CommonContext;
+import io.aeron.driver.Configuration;
+import java.util.Map;
+import java.util.Optional;
+
+/** The system properties of Aeron that have no effect, because the transports set the same values on Aeron's contexts. */
+public final class AeronProperties {
+    private static final String FIXED = "";
+
+    private static final Map<String, String> OPTIONS = Map.ofEntries(
+            Map.entry(Configuration.MTU_LENGTH_PROP_NAME, "mtu"),
+            Map.entry(Configuration.IPC_MTU_LENGTH_PROP_NAME, "mtu"),
+            Map.entry(Configuration.THREADING_MODE_PROP_NAME, "threading"),
+            Map.entry(Configuration.TERM_BUFFER_LENGTH_PROP_NAME, "term"),
+            Map.entry(Configuration.IPC_TERM_BUFFER_LENGTH_PROP_NAME, "term"),
+            Map.entry(Configuration.INITIAL_WINDOW_LENGTH_PROP_NAME, "window"),
+            Map.entry(Configuration.SOCKET_RCVBUF_LENGTH_PROP_NAME, "socketBuffer"),
+            Map.entry(Configuration.SOCKET_SNDBUF_LENGTH_PROP_NAME, "socketBuffer"),
+            Map.entry(Configuration.CONDUCTOR_IDLE_STRATEGY_PROP_NAME, "driverIdle"),
+            Map.entry(Configuration.SENDER_IDLE_STRATEGY_PROP_NAME, "driverIdle"),
+            Map.entry(Configuration.RECEIVER_IDLE_STRATEGY_PROP_NAME, "driverIdle"),
+            Map.entry(Configuration.SHARED_IDLE_STRATEGY_PROP_NAME, "driverIdle"),
+            Map.entry(Configuration.SHARED_NETWORK_IDLE_STRATEGY_PROP_NAME, "driverIdle"),
+            Map.entry(Configuration.IMAGE_LIVENESS_TIMEOUT_PROP_NAME, "liveness"),
+            Map.entry(Configuration.PUBLICATION_CONNECTION_TIMEOUT_PROP_NAME, "liveness"),
+            Map.entry(CommonContext.AERON_DIR_PROP_NAME, "dir"),
+            Map.entry(Configuration.CLIENT_LIVENESS_TIMEOUT_PROP_NAME, "liveness"),
+            Map.entry(Configuration.PUBLICATION_UNBLOCK_TIMEOUT_PROP_NAME, "liveness"),
+            Map.entry(Configuration.PUBLICATION_LINGER_PROP_NAME, FIXED),
+            Map.entry(Configuration.TIMER_INTERVAL_PROP_NAME, FIXED),
+            Map.entry(Configuration.TERM_BUFFER_SPARSE_FILE_PROP_NAME, FIXED),
+            Map.entry(Configuration.PERFORM_STORAGE_CHECKS_PROP_NAME, FIXED),
+            Map.entry(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME, FIXED),
+            Map.entry(Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME, FIXED));
+
+    private AeronProperties() {}
+
+    /** Returns why a system property has no effect, and what to use instead; empty if it is not overridden. */
+    public static Optional<String> whyIgnored(final String property) {
+        return Optional.ofNullable(OPTIONS.get(property))
+                .map(option -> option.equals(FIXED)
+                        ? "the Aeron transports fix this value"
+                        : "use the transport's option, as in aeron-udp?" + option + "=VALUE");
+    }
+}

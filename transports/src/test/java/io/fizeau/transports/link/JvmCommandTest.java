@@ -1,0 +1,63 @@
+package io.fizeau.transports.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class JvmCommandTest {
+    @Test
+    void shouldShareTheUsersOptionsButNotThoseOfJmhOrItsProfilers() {
+        final List<String> fork = List.of(
+                "-XX:+UseZGC",
+                "-Xlog:gc",
+                "-agentlib:jdwp=transport=dt_socket,address=5005",
+                "-Dfizeau.notes=/tmp/notes.json",
+                "-Dfizeau.warmUpLimitMs=100",
+                "-XX:SharedArchiveFile=/tmp/classes.jsa",
+                "-Dfizeau.link=/tmp/link",
+                "-Xlog:safepoint=info:file=/tmp/safepoints",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:CompileCommandFile=/tmp/jmh");
+
+        final JvmCommand command = new JvmCommand("/jdk", "a.jar", "", JvmCommand.sharedOptions(fork, List.of()));
+
+        assertThat(command.options())
+                .containsExactly(
+                        "-XX:+UseZGC", "-Xlog:gc", "-XX:SharedArchiveFile=/tmp/classes.jsa", "-Dfizeau.link=/tmp/link");
+        assertThat(command.portable().options()).containsExactly("-XX:+UseZGC", "-Xlog:gc");
+    }
+
+    @Test
+    void shouldNotRepeatOptionsThatAChildInheritsFromTheEnvironment() {
+        final List<String> arguments = List.of("-Xmx1g", "-Da=b c", "--add-modules=jdk.net", "-Xms1g", "-Xmx1g");
+
+        assertThat(JvmCommand.sharedOptions(arguments, List.of("-Xmx1g -Da='b c'", "--add-modules jdk.net")))
+                .containsExactly("-Xms1g", "-Xmx1g");
+    }
+
+    @Test
+    void shouldAddNoDefaultExceptTheOpenedPackage() {
+        final JvmCommand command = new JvmCommand("/jdk", "a.jar", "p.jar", List.of("-XX:+UseG1GC"));
+
+        assertThat(command.commandLine(String.class, List.of("x")))
+                .containsExactly(
+                        "/jdk/bin/java",
+                        "-cp",
+                        "a.jar",
+                        JvmCommand.ADD_OPENS,
+                        "-XX:+UseG1GC",
+                        "-Dfizeau.plugins=p.jar",
+                        "java.lang.String",
+                        "x");
+    }
+
+    @Test
+    void shouldSendOptionsWithSeparatorsInALaunchRequest() {
+        final JvmCommand jvm = new JvmCommand("/my jdk", "a.jar", "", List.of("-Da=b\tc\n+%", "-Xmx1g"));
+        final LaunchRequest request = new LaunchRequest(LaunchRequest.Role.SERVER, 1, "udp", List.of("x", "y"), jvm);
+
+        assertThat(request.text()).hasLineCount(1);
+        assertThat(LaunchRequest.parse(request.text())).isEqualTo(request);
+    }
+}
