@@ -1,7 +1,7 @@
 #!/bin/sh
 # Hosts for a test: network namespaces with a bridge between them, a file system of their own for what matters, and sshd.
 #   boxes.sh start DIR COUNT     boxes.sh stop DIR     boxes.sh cut DIR BOX     boxes.sh kill DIR BOX     boxes.sh pids DIR BOX
-#   boxes.sh slurm DIR COUNT     after start: makes a cluster of them          boxes.sh hurry DIR 0
+#   boxes.sh slurm DIR COUNT     after start: makes a cluster of them          boxes.sh hurry DIR BOX     boxes.sh drained DIR
 # Box 0 is the one of the user, where commands run: nsenter --net=/run/netns/NAME-0. NAME is the last part of DIR.
 # $DIR/boxN.sh, if it is there, runs in the mount namespace of box N before its sshd starts.
 # Each box has its own /tmp, which is $DIR/tmpN. DIR must be directly in /tmp.
@@ -80,9 +80,7 @@ JobAcctGatherType=jobacct_gather/none
 MpiDefault=none
 ReturnToService=2
 SchedulerParameters=sched_interval=1,batch_sched_delay=0,requeue_delay=1
-SlurmdTimeout=5
 KillWait=2
-UnkillableStepTimeout=5
 MessageTimeout=5
 MaxArraySize=3
 NodeName=box[1-$3] NodeAddr=10.77.0.[1-$3] CPUs=$(nproc) State=UNKNOWN
@@ -96,11 +94,18 @@ EOF
         done
         ;;
     hurry)
-        # Slurm lets a job that is repeated wait for two minutes.
+        # Skips two waits of Slurm: SlurmdTimeout for box $3, once its job has ended, and the delay of a requeued job.
         export SLURM_CONF="$dir/slurm.conf"
+        if nsenter --net="/run/netns/$name-0" sinfo --noheader --nodes="box$3" --format=%T | grep -q completing; then
+            nsenter --net="/run/netns/$name-0" scontrol update "node=box$3" State=DOWN Reason=killed || true
+        fi
         for job in $(nsenter --net="/run/netns/$name-0" squeue --noheader --states=PENDING --format=%A); do
             nsenter --net="/run/netns/$name-0" scontrol update "job=$job" StartTime=now || true
         done
+        ;;
+    drained) # succeeds if no job is left
+        jobs=$(SLURM_CONF="$dir/slurm.conf" nsenter --net="/run/netns/$name-0" squeue --noheader)
+        [ -z "$jobs" ]
         ;;
     cut) ip -n "$name-0" link set "veth$3" down ;;
     kill) ip netns pids "$name-$3" | xargs -r kill -9 || true ;;

@@ -47,12 +47,11 @@ final class Slurm {
                 status=0
                 %s %s --hosts "localhost,$servers" --via srun --out %s/parts/$part --seed $((%d + part)) %s || status=$?
 
-                # A run notices a lost node long before Slurm does. Other nodes then repeat this part.
-                for node in $([ $status = 0 ] || echo "${servers//,/ }"); do
-                    timeout 20 srun --overlap --nodes=1 --ntasks=1 --nodelist=$node true && continue
-                    scontrol update job=$SLURM_JOB_ID ExcNodeList=$node
-                    scontrol requeue $SLURM_JOB_ID
-                done
+                # A run detects a failed node long before SlurmdTimeout expires, so it requeues itself, at most three times.
+                # The last task's SLURM_JOB_ID would requeue the whole array.
+                if [ $status != 0 ] && [ "${SLURM_RESTART_COUNT:-0}" -lt 3 ] && ! timeout 20 srun --overlap true; then
+                    scontrol requeue "${SLURM_ARRAY_JOB_ID}_$SLURM_ARRAY_TASK_ID"
+                fi
                 exit $status
                 """,
                 job.label(),

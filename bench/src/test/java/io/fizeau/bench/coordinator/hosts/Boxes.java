@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Hosts that are network namespaces, see boxes.sh. The user sits at box 0. */
@@ -97,6 +98,18 @@ final class Boxes implements AutoCloseable {
         Path said = directory.resolve("processes");
         sh("sh " + SCRIPT + " pids " + directory + ' ' + box + " > " + said);
         return text(said);
+    }
+
+    /** Returns whether Slurm has no pending or running job. */
+    boolean isQueueEmpty() {
+        return sh("sh " + SCRIPT + " drained " + directory) == 0;
+    }
+
+    /** Returns the output of all Slurm jobs, for a failure message. */
+    String jobLogs() throws IOException {
+        try (Stream<Path> logs = Files.list(runFolder().resolve("logs"))) {
+            return logs.sorted().map(Boxes::text).collect(Collectors.joining("\n"));
+        }
     }
 
     /** Waits until nothing runs on any box that a run has started there. */

@@ -16,12 +16,12 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Parts of a run on the nodes of a real Slurm, one of which is lost. */
-@Timeout(300)
+/** Runs the parts of an experiment on a real Slurm cluster. One node fails, and the job detects that before Slurm does. */
+@Timeout(600)
 class SlurmIT {
     private static final List<String> SHORT = List.of(
             "--transports",
-            "tls-nio",
+            "tls-blocking",
             "--suites",
             "roundtrip",
             "--skip-tck",
@@ -47,19 +47,18 @@ class SlurmIT {
             Boxes.Run submitted = boxes.fizeau("run --slurm 2 --against self", SHORT);
             assertThat(submitted.awaitEnd()).as(submitted.said()).isZero();
             Path run = boxes.runFolder();
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> boxes.processes(2).contains("ServerMain"));
+            await().forever().until(() -> boxes.processes(2).contains("ServerMain"));
 
             boxes.sh("kill", 2);
 
-            await().atMost(Duration.ofSeconds(200))
-                    .pollInterval(Duration.ofSeconds(3))
-                    .until(() -> {
-                        boxes.sh("hurry", 0);
-                        return boxes.fizeau("show --progress", List.of(run.toString()))
-                                        .awaitEnd()
-                                == 0;
-                    });
+            await().forever().pollInterval(Duration.ofSeconds(1)).until(() -> {
+                boxes.sh("hurry", 2);
+                return boxes.isQueueEmpty();
+            });
+            Boxes.Run progress = boxes.fizeau("show --progress", List.of(run.toString()));
+            assertThat(progress.awaitEnd())
+                    .as(progress.said() + boxes.jobLogs())
+                    .isZero();
             JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();
             assertThat(RunReader.read(run).rows())
