@@ -17,7 +17,8 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     /** The longest time for which a fork stays stopped, except while another one hangs. */
     public static final Duration MAX_STOP = Duration.ofSeconds(2);
 
-    private static final Duration SLICE = Duration.ofMillis(20);
+    /** With 20 ms, the messages that a boundary delays raised the p99 of round trips by 30 to 50% on two CPUs. */
+    private static final Duration SLICE = Duration.ofMillis(50);
 
     /** More slices per iteration add little precision, so long iterations have longer ones. */
     private static final int MAX_SLICES_PER_ITERATION = 100;

@@ -23,7 +23,7 @@ class SlicePlanIT {
                 "--against self --suites consensus            | not sliced (the suite needs continuous operation)",
                 "--against self --metric p99.9                | not time-sliced (--metric beyond p99)",
                 "--against self -- -prof gc                   | not sliced (-prof",
-                "--against self -- -r 100ms                   | 5 slices of 20 ms",
+                "--against self -- -r 100ms                   | 2 slices of 50 ms",
                 "--transports tcp-nio --suites roundtrip      | not sliced (only one row)",
                 "--against self --suites TinyBenchmark.sampled | not sliced (a plain JMH benchmark)",
                 "--baseline aeron-udp                         | Profile overview",

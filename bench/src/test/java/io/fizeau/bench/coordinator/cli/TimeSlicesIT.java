@@ -60,8 +60,8 @@ class TimeSlicesIT {
         // On an overloaded machine, a fork may mistake scheduling delays for timers and run unsliced.
         List<ForkResult> sliced = forks().filter(Slices::isSliced).toList();
         assertThat(sliced).isNotEmpty().allSatisfy(fork -> {
-            assertThat(fork.iterations()).isEqualTo(20);
-            assertThat(Slices.values(fork, Slices.DURATION)).hasSize(20).doesNotHaveDuplicates();
+            assertThat(fork.iterations()).isEqualTo(8);
+            assertThat(Slices.values(fork, Slices.DURATION)).hasSize(8).doesNotHaveDuplicates();
             assertThat(fork.secondary("server:cpu.norm").orElseThrow().iterations())
                     .hasSize(1);
             assertThat(ForkMetrics.merged(fork, "server:cpu.norm"))
@@ -124,7 +124,7 @@ class TimeSlicesIT {
 
     @Test
     void shouldNotHideAPauseThatATimerTriggers() throws Exception {
-        // In slices of 20 ms, the timer would fire during each resume and never in a slice.
+        // The timer would fire during most resumes, and so outside the slices.
         Row row = runFaulty("action=timer&us=40000&periodUs=100000", "--suites=roundtrip");
 
         assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
@@ -148,7 +148,7 @@ class TimeSlicesIT {
                     "--rounds=1",
                     "--plugin=" + plugin.controlFile().getParent(),
                     "--transports=tcp-blocking,tcp-blocking+fault?" + fault));
-            try (FizeauProcess fizeau = start("600ms", all.toArray(String[]::new))) {
+            try (FizeauProcess fizeau = start("1s", all.toArray(String[]::new))) {
                 assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             }
         }
