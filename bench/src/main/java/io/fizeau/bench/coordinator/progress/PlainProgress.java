@@ -128,7 +128,6 @@ public final class PlainProgress implements Progress {
     /** The geometric means over the forks so far, one line for each transport and variant. Used by one thread at a time. */
     static final class InterimTable {
         private static final String TITLE = "so far (forks)";
-        private static final int MAX_TRANSPORT_COLUMNS = 34;
         private static final int MOST_COLUMNS = 120;
 
         private final Set<String> measures = new LinkedHashSet<>();
@@ -156,14 +155,7 @@ public final class PlainProgress implements Progress {
 
         /** The lines: a head, then one a transport and variant; each cell has the mean and the number of forks. */
         List<String> lines() {
-            final int first = Math.min(
-                    MAX_TRANSPORT_COLUMNS,
-                    Math.max(
-                            TITLE.length(),
-                            forks.keySet().stream()
-                                    .mapToInt(String::length)
-                                    .max()
-                                    .orElse(0)));
+            final int first = forks.keySet().stream().mapToInt(String::length).reduce(TITLE.length(), Math::max);
             final List<String> lines = new ArrayList<>();
             final StringBuilder head = new StringBuilder(pad(TITLE, first));
             measures.forEach(measure -> head.append("  ").append(padLeft(measure, width(measure))));
@@ -230,7 +222,7 @@ public final class PlainProgress implements Progress {
         }
 
         private static String pad(final String text, final int width) {
-            return text.length() >= width ? text.substring(0, width) : text + " ".repeat(width - text.length());
+            return text + " ".repeat(width - text.length());
         }
 
         private static String padLeft(final String text, final int width) {
