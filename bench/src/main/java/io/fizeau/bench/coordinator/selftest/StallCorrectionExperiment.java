@@ -46,7 +46,7 @@ final class StallCorrectionExperiment extends SelfTest {
                         .plus(ITERATION)
                         .multipliedBy(byFork(cases, isSliced).size())
                         .plus(ITERATION.multipliedBy(2L * cases.size()))
-                        .multipliedBy(isSliced ? 2 : 1));
+                        .multipliedBy(isSliced ? 3 : 1));
         this.cases = List.copyOf(cases);
         this.isSliced = isSliced;
     }
