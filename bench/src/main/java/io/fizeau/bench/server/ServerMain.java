@@ -8,7 +8,6 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Idle;
-import io.fizeau.core.settings.Sends;
 import io.fizeau.transports.link.Lifeline;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -122,9 +121,9 @@ public final class ServerMain {
             final String cpu, final String allowedText, final String idle, final String service) {
         if (allowedText.isEmpty()) {
             final CpuSet here = CpuAffinity.allowed();
-            final Sends sends = Idle.valueOf(idle) == Idle.SPIN ? Sends.EACH : Sends.GATHERED;
+            final Idle preferred = Idle.valueOf(idle) == Idle.SPIN ? Idle.SPIN : Idle.YIELD;
             final CpuPlacement own = CpuPlacement.choose(CpuPlacement.NONE, cpu, here);
-            return ServerSettings.measuring(own.server(), here, sends)
+            return ServerSettings.measuring(own.server(), here, preferred)
                     .working(service)
                     .withSpareCpus(own.serverSpare(here));
         }

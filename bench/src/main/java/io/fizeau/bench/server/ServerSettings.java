@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Sends;
 import io.fizeau.results.file.ScratchDirectory;
@@ -43,14 +44,21 @@ public record ServerSettings(OptionalInt cpu, CpuSet allowed, Idle idle, String 
     }
 
     /**
-     * For a server that is measured by a client on this host or another: it spins while somebody is connected and for
-     * a second after that, if there are processors enough and latency is what counts.
+     * Returns the settings of a measured server, on this host or another.
      *
-     * @param sends the clients'; where they gather, a server with nothing to do yields, because a media driver may need the core.
+     * @param idle the idle strategy if client and server have a CPU each; otherwise the server yields.
      */
-    public static ServerSettings measuring(final OptionalInt cpu, final CpuSet allowed, final Sends sends) {
-        final boolean spins = allowed.size() >= SPINNING_THREADS && sends == Sends.EACH;
-        return new ServerSettings(cpu, allowed, spins ? Idle.SPIN : Idle.YIELD);
+    public static ServerSettings measuring(final OptionalInt cpu, final CpuSet allowed, final Idle idle) {
+        return new ServerSettings(cpu, allowed, allowed.size() >= SPINNING_THREADS ? idle : Idle.YIELD);
+    }
+
+    /**
+     * Returns the idle strategy of client and server if each has a CPU. Batched runs yield to the threads of a media driver.
+     * All others spin: on a busy host, each yield gives another process a whole scheduler time slice, which limits throughput
+     * to one flow-control window per slice.
+     */
+    public static Idle preferredIdle(final ConfiguredTransport transport, final Sends sends) {
+        return sends == Sends.GATHERED && transport.effectiveSettings().hasDriverThreads() ? Idle.YIELD : Idle.SPIN;
     }
 
     /**

@@ -174,11 +174,11 @@ final class RunHeader {
                 .filter(Double::isFinite)
                 .average()
                 .orElse(Double.NaN);
+        final double maxNs = ForkMetrics.over(forks, StallMetrics::maxNs).max();
         return Double.isNaN(fraction)
                 ? ""
-                : "host stalls: " + Figures.percent(fraction) + " of run time (max "
-                        + Figures.duration(
-                                ForkMetrics.over(forks, StallMetrics::maxNs).max()) + ')';
+                : "host stalls: " + Figures.percent(fraction) + " of run time"
+                        + (Double.isNaN(maxNs) ? "" : " (max " + Figures.duration(maxNs) + ')');
     }
 
     /** Whether the hypervisor moved the processors of both ends, which changes how long every message takes between them. */

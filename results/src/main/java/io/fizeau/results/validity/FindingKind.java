@@ -109,6 +109,12 @@ public enum FindingKind {
     CPUS_OVERSUBSCRIBED(Group.CPU, "too few CPUs", "{threads} spinning threads ({roles}) on {cpus:CPU}"),
     /** Client and server spin on the same CPU. */
     CPU_SHARED(Group.CPU, "CPU shared", "the client and the server thread both spin on CPU {cpu}"),
+    /** Client and server of a throughput benchmark seldom ran at the same time. */
+    CPU_CONTENTION(
+            Group.CPU,
+            "CPU contention",
+            "client or server was preempted for {fraction:%} of the time, so throughput measures the scheduler and a verdict may"
+                    + " be wrong; stop other processes"),
     /** The threads of an external media driver are unknown. */
     EXTERNAL_DRIVER(
             Group.CPU, "external media driver", "the spinning threads of the external media driver are not counted"),

@@ -1,5 +1,8 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkResult.ForkNoise;
@@ -26,6 +29,9 @@ final class MachineRules {
     private static final double MAX_HICCUP_MS = 10;
     /** The tolerated GC or safepoint time of either process, as a fraction of an iteration. */
     private static final double MAX_PAUSE_FRACTION = 0.01;
+
+    /** The tolerated stalled fraction of a throughput benchmark. One busy process per CPU causes about 0.75. */
+    private static final double MAX_STALLED_FRACTION = 0.4;
 
     private static final double NS_PER_MS = 1e6;
     private static final Pattern RANGES = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
@@ -101,6 +107,14 @@ final class MachineRules {
             return entry.get().datagrams();
         }
         return Arrays.asList(transport.split("[^a-z0-9]+", -1)).contains("udp");
+    }
+
+    /** Flow control lets a stream advance only while both ends run, so its throughput follows the overlap of their CPU time. */
+    static Stream<Finding> contention(final Run run, final Row row) {
+        final double fraction = ForkMetrics.over(row, StallMetrics::fraction).median();
+        return row.mode().equals("thrpt") && !OpenLoopMetrics.isOpenLoop(row) && fraction > MAX_STALLED_FRACTION
+                ? Stream.of(Finding.warning(FindingKind.CPU_CONTENTION, fraction))
+                : Stream.empty();
     }
 
     /** Spinning threads that share a CPU wait for time slices of milliseconds, so the row measures the scheduler. */

@@ -45,6 +45,7 @@ final class ValidityRules {
             LinkRules::findings,
             OpenLoopRules::findings,
             MachineRules::spinningThreads,
+            MachineRules::contention,
             MachineRules::noise,
             TailRules::findings,
             ValidityRules::slicing,

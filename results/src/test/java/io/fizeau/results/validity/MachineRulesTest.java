@@ -3,10 +3,12 @@ package io.fizeau.results.validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,18 @@ class MachineRulesTest {
     void shouldWarnOfNoiseBeyondALimit(final String fork, final String server, final String host, final String text) {
         builder.closed(0, "tcp-nio", 8000).noise(fork, server, host);
         assertThat(first().warnings()).containsExactly("noise: " + text + " in 1 of 1 fork");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.15, false", "0.75, true"})
+    void shouldWarnIfThroughputWasMeasuredUnderCpuContention(final double stalledFraction, final boolean warns) {
+        builder.figures(
+                0,
+                "ThroughputBenchmark.oneWay",
+                Map.of("transport", "tcp-nio", "messageBytes", "32", "sends", "gathered"),
+                1e6,
+                Map.of(StallMetrics.FRACTION, stalledFraction));
+        assertThat(first().has(FindingKind.CPU_CONTENTION)).isEqualTo(warns);
     }
 
     @Test

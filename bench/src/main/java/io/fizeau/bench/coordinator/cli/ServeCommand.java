@@ -118,7 +118,8 @@ final class ServeCommand implements Callable<Integer> {
                 ServerSettings.measuring(
                                 placement.server(),
                                 allowed,
-                                transport.settings().get(CommonOptions.SENDS))
+                                ServerSettings.preferredIdle(
+                                        transport, transport.settings().get(CommonOptions.SENDS)))
                         .withSpareCpus(placement.serverSpare(allowed)),
                 errors,
                 why -> {

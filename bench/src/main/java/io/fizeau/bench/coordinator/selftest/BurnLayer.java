@@ -21,8 +21,8 @@ import io.fizeau.core.layer.TransformSource;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Sends;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -188,7 +188,7 @@ public final class BurnLayer implements TransformLayer {
                     transports.resolve(TRANSPORT + "+burn?" + BurnLayer.NS.name() + '=' + BURNED_NS);
             final CpuSet allowed = CpuAffinity.allowed();
             final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowed);
-            final ServerSettings settings = ServerSettings.measuring(placement.server(), allowed, Sends.EACH);
+            final ServerSettings settings = ServerSettings.measuring(placement.server(), allowed, Idle.SPIN);
             final LoadSettings load = new LoadSettings(MESSAGE_BYTES, plain.guarantees(), settings.idle(), TIMEOUT_NS);
             try (Server server = ServerThread.start(plain, plain.loopbackAddress(), settings);
                     Node near = plain.open(NodeContext.named("client", error -> {}));
