@@ -22,7 +22,7 @@ public final class JitCompilers implements AutoCloseable {
 
     private static final long LOOK_EVERY_MS = 20;
     private static final int QUIET_LOOKS = 2;
-    /** Compilers that use less than a twentieth of a processor are idle. */
+    /** Compilers that use less than 5% of a CPU are idle. */
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS) / 20;
 
     private final byte[] buffer = new byte[128];

@@ -134,7 +134,7 @@ public enum Profile {
     }
 
     /**
-     * What the default set of transports may take; what does not fit is left out and named.
+     * Returns the time budget of the default set of transports. Those that exceed it are skipped and reported.
      *
      * @return the time for all rounds.
      */

@@ -161,7 +161,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
             return skip(transport, transport.availability().reason());
         }
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
-            // The overview measures such a transport in its other suites, and nobody expects loss recovery of it.
+            // The overview measures such a transport in its other suites; loss recovery does not apply to it.
             return !isShortened(workload) && skip(transport, "its messages never cross a network");
         }
         if (isShortened(workload) && !isCarried(transport)) {

@@ -255,7 +255,7 @@ public final class SelfTests {
 
         @Override
         public List<Outcome> run(final SelfTestRunner runner) {
-            return List.of(inOnePlace(runner), withTooFewProcessors(runner));
+            return List.of(inOnePlace(runner), withTooFewCpus(runner));
         }
 
         private Outcome inOnePlace(final SelfTestRunner runner) {
@@ -271,7 +271,7 @@ public final class SelfTests {
                     FindingKind.CPU_SHARED);
         }
 
-        private Outcome withTooFewProcessors(final SelfTestRunner runner) {
+        private Outcome withTooFewCpus(final SelfTestRunner runner) {
             final CpuSet all = CpuAffinity.allowed();
             // Processes inherit it from the thread that starts them.
             final String trouble = CpuAffinity.set(CpuSet.of(all.get(0)));
