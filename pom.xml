@@ -37,7 +37,7 @@
     <!-- Set by the profile jcstress-sources in a module that has some. -->
     <jcstress.skip>true</jcstress.skip>
     <jcstress.args>-m quick</jcstress.args>
-    <test.jvm.args>-Dfizeau.kit.strict=true --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${native.access}</test.jvm.args>
+    <test.jvm.args>-Dfizeau.tck.strict=true --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${native.access}</test.jvm.args>
     <!--
       For the JVMs of tests, and for those that they start. They live for seconds: only what stays hot for long is worth the optimising
       compiler. Modules whose tests compute little do without it.
@@ -522,8 +522,8 @@
         <skipTests>false</skipTests>
         <maven.test.skip>false</maven.test.skip>
         <!-- The first is Surefire's default. -->
-        <surefire.excludes>**/*$*,**/ArchitectureTest*,**/BuildQuestionTest*,**/*CalibrationTest*,**/CurvesTest*,**/FlowTest*,**/FuzzTest*,
-          **/GoldenOutputTest*,**/KnownAnswersTest*,**/MutantsTest*,**/NeedlessRepetitionsTest*,**/OpenLoopTest*,**/*SchedulesTest*</surefire.excludes>
+        <surefire.excludes>**/*$*,**/ArchitectureTest*,**/BuildQueryTest*,**/*CalibrationTest*,**/CurvesTest*,**/FlowTest*,**/FuzzTest*,
+          **/GoldenOutputTest*,**/ConsensusLatencyModelTest*,**/ExpectedValuesTest*,**/MutantsTest*,**/SpuriousRetransmissionsTest*,**/OpenLoopTest*,**/*SchedulesTest*</surefire.excludes>
       </properties>
     </profile>
 

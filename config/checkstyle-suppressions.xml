@@ -5,7 +5,7 @@
   <!-- bench and the commands of results talk to a person. ArchUnit holds System.exit to their mains. -->
   <suppress id="Printing" files="[\\/]bench[\\/]src[\\/]"/>
   <!-- A process of its own, whose parent reads what it prints. -->
-  <suppress id="Printing" files="[\\/](MemberProcess|Lifeline)\.java"/>
+  <suppress id="Printing" files="[\\/](ClusterNodeProcess|Lifeline)\.java"/>
   <suppress id="Printing" files="[\\/]io[\\/]fizeau[\\/]results[\\/]cli[\\/]"/>
   <suppress id="Printing" files="[\\/]results[\\/]src[\\/]test[\\/].*Benchmark\.java"/>
   <suppress id="Sleep" files="[\\/]src[\\/]main[\\/]"/>

@@ -216,7 +216,7 @@ def read(directory, paths=None):
         rows,
         forks,
         table("percentiles", latency="string", **text),
-        table("edges", state="string", why="string", **text),
+        table("brackets", state="string", why="string", **text),
         paths or {},
     )
 

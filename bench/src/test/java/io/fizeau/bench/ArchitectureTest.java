@@ -18,7 +18,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.transports.link.Lifeline;
+import io.fizeau.transports.link.HeartbeatInputStream;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,16 +31,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The direction of dependencies over core, transports and bench. A rule about a package that has no class fails, unless the
- * package is named in {@link #PLANNED}: so a misspelt or renamed package does not switch its rule off.
+ * Checks the dependency directions across core, transports and bench. A rule for a package without classes fails unless
+ * the package is in {@link #PLANNED}, so a misspelt or renamed package does not silently disable its rule.
  */
 class ArchitectureTest {
     private static final String CORE = "io.fizeau.core.";
 
-    /** Packages of the architecture that nobody has written yet. Take a package out when its first class arrives. */
+    /** Planned packages that have no classes yet. Remove a package when its first class is added. */
     private static final Set<String> PLANNED = Set.of();
 
-    /** Packages of transports that hold no transport: any transport may use them, they use none. */
+    /** Support packages that any transport may use, and that depend on no transport. */
     private static final String[] SHARED = {
         "io.fizeau.transports.file..",
         "io.fizeau.transports.framing..",
@@ -54,7 +54,7 @@ class ArchitectureTest {
         "io.fizeau.transports.tls.engine.."
     };
 
-    /** Without tests, the conformance kit (a test source of core) and what JMH generates. */
+    /** Excludes tests, the TCK (a test source of core) and JMH-generated classes. */
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("/test-classes-fast/"))
@@ -88,8 +88,8 @@ class ArchitectureTest {
                         "ScratchDirectory",
                         "OwnedFiles",
                         "Group",
-                        "KitVerdicts",
-                        "ListenerFolder",
+                        "TckResults",
+                        "ListenerDirectory",
                         "PackedRun",
                         "PartFiles",
                         "Revision",
@@ -112,7 +112,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldPointFromBenchOverTransportsToCore() {
+    void shouldDependOnlyFromBenchToTransportsToCore() {
         noClasses()
                 .that()
                 .resideInAPackage("io.fizeau.core..")
@@ -159,7 +159,7 @@ class ArchitectureTest {
 
     /** The packages of each process use only those of the processes that it starts. */
     @Test
-    void shouldPointFromTheCoordinatorOverTheForkToTheServer() {
+    void shouldDependOnlyFromCoordinatorToForkToServer() {
         List<String> layers = List.of("coordinator", "suite", "fork|jmh", "server", "protocol", "common");
         assertThat(CLASSES.stream().map(JavaClass::getPackageName).filter(name -> name.startsWith("io.fizeau.bench.")))
                 .allMatch(name -> name.split("[.]", -1)[3].matches(String.join("|", layers)));
@@ -181,7 +181,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldKeepTransportsApart() {
+    void shouldKeepTransportsIndependent() {
         slices().matching("io.fizeau.transports.(*)..")
                 .should()
                 .notDependOnEachOther()
@@ -193,7 +193,6 @@ class ArchitectureTest {
     @CsvSource({
         "error, ''",
         "message, random",
-        "latency, ''",
         "random, ''",
         "host, ''",
         "memory, ''",
@@ -203,16 +202,16 @@ class ArchitectureTest {
         "layer, error settings address transport host memory",
         "registry, error settings address transport"
     })
-    void shouldUseOfCoreOnly(String name, String others) {
-        shouldUseOfOursOnly(
+    void shouldRestrictDependenciesOfCorePackages(String name, String others) {
+        assertDependsOnlyOn(
                 CORE + name, Stream.of(others.split(" ")).map(CORE::concat).toArray(String[]::new));
     }
 
-    /** A fault that cooperates with the stall recorder, directly or through {@code Idle}, validates nothing. */
+    /** A fault that cooperates with the stall recorder, directly or through {@code IdleMode}, validates nothing. */
     @Test
     void shouldInjectFaultsThroughTheTransportSpiOnly() {
         String faults = "io.fizeau.bench.coordinator.selftest.fault";
-        shouldUseOfOursOnly(faults, CORE + "transport", CORE + "layer", CORE + "settings");
+        assertDependsOnlyOn(faults, CORE + "transport", CORE + "layer", CORE + "settings");
         noClasses()
                 .that()
                 .resideInAPackage(faults)
@@ -223,20 +222,20 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldEndTheProcessOnlyInAMain() {
+    void shouldCallSystemExitOnlyInMainClasses() {
         noClasses()
                 .that(not(resideInAPackage("io.fizeau.bench.coordinator.cli..")
                         .or(describe("have a main", ArchitectureTest::isMain))
-                        .or(type(Lifeline.class))))
+                        .or(type(HeartbeatInputStream.class))))
                 .should()
                 .callMethod(System.class, "exit", int.class)
                 .check(CLASSES);
     }
 
     /**
-     * Settings arrive as records. Only {@code host} looks for itself: it describes the machine and sets nothing. And a node's traces do,
-     * which are no option of a transport: they change nothing of what it does, and any program can turn them on. Where the link of a run is, and
-     * its plug-ins, every process of the run learns in this way.
+     * Settings are passed as records. The exceptions are {@code host}, which only describes the machine; datagram
+     * tracing, which does not affect behaviour and which any program can enable; and the link and plug-in locations,
+     * which reach every process of a run as system properties.
      */
     @Test
     void shouldReadSystemPropertiesOnlyInBench() {
@@ -269,15 +268,16 @@ class ArchitectureTest {
         };
     }
 
-    private static void shouldUseOfOursOnly(String name, String... others) {
-        DescribedPredicate<JavaClass> ours = resideInAPackage("io.fizeau..");
+    private static void assertDependsOnlyOn(String name, String... others) {
+        DescribedPredicate<JavaClass> projectClasses = resideInAPackage("io.fizeau..");
         DescribedPredicate<JavaClass> allowed = resideInAPackage(name + "..").or(resideInAnyPackage(others));
         noClasses()
                 .that()
                 .resideInAPackage(name + "..")
                 .should()
-                .dependOnClassesThat(
-                        ours.and(not(allowed)).as("are ours and not in %s %s", name, String.join(" ", others)))
+                .dependOnClassesThat(projectClasses
+                        .and(not(allowed))
+                        .as("are ours and not in %s %s", name, String.join(" ", others)))
                 .allowEmptyShould(PLANNED.contains(name))
                 .check(CLASSES);
     }

@@ -1,14 +1,14 @@
 package io.fizeau.results;
 
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.Gate;
+import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.document.Answer;
+import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.report.EarlierRuns;
+import io.fizeau.results.report.HtmlReport;
 import io.fizeau.results.report.RunReport;
-import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
@@ -17,11 +17,10 @@ import io.fizeau.results.table.SweepTable;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The results of one run: the API through which the runner reports them. Not thread-safe. */
 public final class RunResults {
-    private static final String REPORT = "report.html";
+    private static final String REPORT_FILE = "report.html";
 
     private final Run run;
 
@@ -41,7 +40,10 @@ public final class RunResults {
         return read(folder, ComparisonOptions.DEFAULT);
     }
 
-    /** Reads a run folder, to compare it with the user's metrics and threshold. The other methods throw if no row has a metric. */
+    /**
+     * Reads a run folder, with the user's metrics and threshold for comparisons. The other methods throw if no row has
+     * a requested metric.
+     */
     public static RunResults read(final Path folder, final ComparisonOptions options) {
         return new RunResults(RunReader.read(folder), options);
     }
@@ -56,9 +58,9 @@ public final class RunResults {
     }
 
     /** Returns the text that {@code fizeau show} prints, ending in a line break. */
-    public String firstScreen() {
-        final Answer answer = isSweep() ? SweepTable.of(run) : new RunTable(RunEvaluation.of(run, "", options));
-        return OutputFormat.TEXT.write(answer, true);
+    public String summaryText() {
+        final CommandOutput output = isSweep() ? SweepTable.of(run) : new RunTable(RunEvaluation.of(run, "", options));
+        return OutputFormat.TEXT.write(output, true);
     }
 
     /** Returns whether all rows are valid. The rates at which a sweep failed do not count. */
@@ -69,7 +71,7 @@ public final class RunResults {
     }
 
     /** Returns the outcome of the regression gate against the run's baseline. */
-    public Gate gate() {
+    public RegressionGate gate() {
         return RunEvaluation.of(run, "", options).gate();
     }
 
@@ -79,9 +81,9 @@ public final class RunResults {
      * @throws ResultsException if the file cannot be written.
      */
     public WrittenReport writeReport() {
-        final Report report =
+        final HtmlReport report =
                 RunReport.of(RunEvaluation.of(run, "", options), EarlierRuns.of(run.location()), "fizeau");
-        final Path file = run.location().resolve(REPORT);
+        final Path file = run.location().resolve(REPORT_FILE);
         try {
             OutputFile.writeNoFollow(file, report.html());
         } catch (final IOException e) {
@@ -94,11 +96,4 @@ public final class RunResults {
     private boolean isSweep() {
         return run.manifest().sweep().isPresent();
     }
-
-    /**
-     * An HTML report on disk.
-     *
-     * @param problems one line for each input that could not be read and is missing from the report.
-     */
-    public record WrittenReport(Path file, List<String> problems) {}
 }

@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** The run folder is the only contract between the benchmarks and the results, and packages have a direction. */
+/** Checks that this module depends on the benchmarks only through the run folder, and has no package cycles. */
 class ArchitectureTest {
     private static final JavaClasses RESULTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -16,7 +16,7 @@ class ArchitectureTest {
             .importPackages("io.fizeau.results");
 
     @Test
-    void shouldKnowFilesAndNoTransport() {
+    void shouldNotDependOnTransportsOrBenchmarks() {
         noClasses()
                 .that()
                 .resideInAPackage("io.fizeau.results..")
@@ -32,7 +32,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldEndTheProcessOnlyInACommand() {
+    void shouldCallSystemExitOnlyInCli() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("io.fizeau.results.cli..")

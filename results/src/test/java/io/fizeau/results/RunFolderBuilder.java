@@ -13,14 +13,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes run folders by hand, as {@code fizeau run} would, for tests. */
+/** Writes synthetic run folders in the format of {@code fizeau run}, for tests. */
 public final class RunFolderBuilder {
-    /** The name under which the round trip is known. */
+    /** The name of the round-trip benchmark. */
     public static final String CLOSED = "io.fizeau.bench.suite.RoundTripBenchmark.closed";
-    /** The name under which the throughput is known. */
+    /** The name of the throughput benchmark. */
     public static final String ONE_WAY = "io.fizeau.bench.suite.ThroughputBenchmark.oneWay";
 
-    /** The name under which the open loop is known. */
+    /** The name of the open-loop benchmark. */
     public static final String OPEN_LOOP = "io.fizeau.bench.suite.OpenLoopBenchmark.offered";
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -53,7 +53,7 @@ public final class RunFolderBuilder {
                 .put("kernel", "Linux version 6.1.0 (someone@somewhere) #1 SMP");
         manifest.putObject("jvm").put("javaVersion", "17.0.15");
         manifest.putArray("transports");
-        manifest.putArray("leftOut");
+        manifest.putArray("skipped");
         manifest.putObject("probes")
                 .put("clockCostNs", 22.14)
                 .put("clockTickNs", 10.0)
@@ -62,7 +62,7 @@ public final class RunFolderBuilder {
         manifest.putArray("forks");
     }
 
-    /** The manifest, for whatever else a test changes in it. */
+    /** Returns the mutable manifest. */
     public ObjectNode manifest() {
         return manifest;
     }
@@ -78,16 +78,16 @@ public final class RunFolderBuilder {
         return this;
     }
 
-    public RunFolderBuilder transport(final String spec, final String regime, final String... guarantees) {
+    public RunFolderBuilder transport(final String spec, final String waitStrategy, final String... guarantees) {
         final ObjectNode node = ((ArrayNode) manifest.get("transports")).addObject();
         node.put("spec", spec).put("name", spec.replaceFirst("[?+].*", ""));
         final ArrayNode array = node.putArray("guarantees");
         for (final String guarantee : guarantees) {
             array.add(guarantee);
         }
-        node.put("regime", regime).put("competes", !spec.equals("inproc"));
+        node.put("waitStrategy", waitStrategy).put("crossProcess", !spec.equals("inproc"));
         node.put("available", true).put("reason", "");
-        node.putObject("kit").put("verdict", "PASSED").put("detail", "");
+        node.putObject("tck").put("verdict", "PASSED").put("detail", "");
         return this;
     }
 
@@ -118,7 +118,7 @@ public final class RunFolderBuilder {
     public RunFolderBuilder bare(final String spec, final String bare) {
         manifest.get("transports").forEach(node -> {
             if (node.get("spec").asText().equals(spec)) {
-                ((ObjectNode) node).put("bare", bare);
+                ((ObjectNode) node).put("baseSpec", bare);
             }
         });
         return this;
@@ -133,9 +133,9 @@ public final class RunFolderBuilder {
         return this;
     }
 
-    public RunFolderBuilder kit(final int transport, final String verdict, final String detail) {
+    public RunFolderBuilder tck(final int transport, final String verdict, final String detail) {
         ((ObjectNode) manifest.get("transports").get(transport))
-                .putObject("kit")
+                .putObject("tck")
                 .put("verdict", verdict)
                 .put("detail", detail);
         return this;
@@ -148,17 +148,17 @@ public final class RunFolderBuilder {
         return this;
     }
 
-    public RunFolderBuilder leftOut(final String spec, final String reason) {
-        ((ArrayNode) manifest.get("leftOut")).addObject().put("spec", spec).put("reason", reason);
+    public RunFolderBuilder skipped(final String spec, final String reason) {
+        ((ArrayNode) manifest.get("skipped")).addObject().put("spec", spec).put("reason", reason);
         return this;
     }
 
-    /** A closed fork whose samples are 2 000 times the median, and 20 at thrice that. */
+    /** Adds a closed-loop fork with 2,000 samples at the median and 40 at three times the median. */
     public RunFolderBuilder closed(final int round, final String spec, final double p50Ns) {
         return closed(round, spec, "32", "[[" + p50Ns + ", 2000], [" + p50Ns * 3 + ", 40]]");
     }
 
-    /** A closed fork with one histogram per iteration, as JSON. */
+    /** Adds a closed-loop fork with one JSON histogram per iteration. */
     public RunFolderBuilder closed(
             final int round, final String spec, final String messageBytes, final String... iterations) {
         final String primary =
@@ -167,7 +167,7 @@ public final class RunFolderBuilder {
         return fork(round, CLOSED, Map.of("transport", spec, "messageBytes", messageBytes), "sample", primary);
     }
 
-    /** A one-way fork with a value per iteration. */
+    /** Adds a throughput fork with one value per iteration. */
     public RunFolderBuilder oneWay(
             final int round, final String spec, final String sends, final double... messagesPerSecond) {
         final String values = Arrays.toString(messagesPerSecond);
@@ -176,63 +176,63 @@ public final class RunFolderBuilder {
         return fork(round, ONE_WAY, Map.of("transport", spec, "messageBytes", "32", "sends", sends), "thrpt", primary);
     }
 
-    /** A fork of an open loop whose generator was late by 1 us. */
+    /** Adds an open-loop fork with a schedule lag of 1 us. */
     public RunFolderBuilder openLoop(
             final int round,
             final String spec,
             final String rate,
-            final long due,
-            final long answered,
+            final long scheduled,
+            final long responses,
             final long lost,
             final double p50Ns,
             final double p99Ns) {
-        return openLoop(round, spec, rate, due, answered, lost, p50Ns, p99Ns, 1_000);
+        return openLoop(round, spec, rate, scheduled, responses, lost, p50Ns, p99Ns, 1_000);
     }
 
     /**
-     * A fork of an open loop; what is neither answered nor lost was never sent. A lateness below 0 is that of the latest message, with
-     * no p99.
+     * Adds an open-loop fork. Messages without a response that are not lost count as unsent. A negative schedule lag is
+     * written as the max, without a p99.
      */
     public RunFolderBuilder openLoop(
             final int round,
             final String spec,
             final String rate,
-            final long due,
-            final long answered,
+            final long scheduled,
+            final long responses,
             final long lost,
             final double p50Ns,
             final double p99Ns,
-            final double latenessP99Ns) {
-        return openLoop(round, spec, rate, due, answered, lost, p50Ns, p99Ns, latenessP99Ns, 0);
+            final double scheduleLagP99Ns) {
+        return openLoop(round, spec, rate, scheduled, responses, lost, p50Ns, p99Ns, scheduleLagP99Ns, 0);
     }
 
-    /** The same with messages that were not accepted yet when the time was over. */
+    /** Adds an open-loop fork with a backlog of messages that were not yet accepted when the iteration ended. */
     public RunFolderBuilder openLoop(
             final int round,
             final String spec,
             final String rate,
-            final long due,
-            final long answered,
+            final long scheduled,
+            final long responses,
             final long lost,
             final double p50Ns,
             final double p99Ns,
-            final double latenessP99Ns,
+            final double scheduleLagP99Ns,
             final long backlog) {
         final Map<String, Double> secondary = new LinkedHashMap<>();
         secondary.put("response:p50", p50Ns);
         secondary.put("response:p99", p99Ns);
         secondary.put("response:max", 2 * p99Ns);
-        if (latenessP99Ns < 0) {
-            secondary.put("lateness:max", -latenessP99Ns);
+        if (scheduleLagP99Ns < 0) {
+            secondary.put("scheduleLag:max", -scheduleLagP99Ns);
         } else {
-            secondary.put("lateness:p99", latenessP99Ns);
+            secondary.put("scheduleLag:p99", scheduleLagP99Ns);
         }
-        secondary.put("ledger:due", (double) due);
-        secondary.put("ledger:accepted", (double) answered + lost);
-        secondary.put("ledger:onTime", (double) answered);
-        secondary.put("ledger:lost", (double) lost);
-        secondary.put("ledger:backlog", (double) backlog);
-        secondary.put("ledger:unsent", (double) due - answered - lost);
+        secondary.put("messages:scheduled", (double) scheduled);
+        secondary.put("messages:accepted", (double) responses + lost);
+        secondary.put("messages:onTime", (double) responses);
+        secondary.put("messages:lost", (double) lost);
+        secondary.put("messages:backlog", (double) backlog);
+        secondary.put("messages:unsent", (double) scheduled - responses - lost);
         final String metrics = secondary.entrySet().stream()
                 .map(e -> "\"" + e.getKey() + "\": {\"score\": " + e.getValue()
                         + ", \"scoreError\": \"NaN\", \"scoreUnit\": \"ns\", \"rawData\": [[" + e.getValue() + "]]}")
@@ -246,7 +246,7 @@ public final class RunFolderBuilder {
                 metrics);
     }
 
-    /** A fork over a bad link with these secondary rows, one iteration each. */
+    /** Adds a single-iteration fork over an impaired link, with the given secondary results. */
     public RunFolderBuilder overLink(
             final int round,
             final String benchmark,
@@ -268,8 +268,8 @@ public final class RunFolderBuilder {
                 .note("impairment", params.getOrDefault("impair", "none"));
     }
 
-    /** A row of a suite that has figures of its own, each under its own unit. */
-    public RunFolderBuilder figures(
+    /** Adds a fork with suite-specific secondary results. */
+    public RunFolderBuilder customMetrics(
             final int round,
             final String benchmark,
             final Map<String, String> params,
@@ -315,16 +315,16 @@ public final class RunFolderBuilder {
                 "[{\"jmhVersion\": \"1.37\", \"benchmark\": \"" + benchmark + "\", \"mode\": \"" + mode
                         + "\", \"threads\": 1, \"forks\": 1, \"jdkVersion\": \"17.0.15\", \"params\": " + paramsJson
                         + ", \"primaryMetric\": " + primary + ", \"secondaryMetrics\": " + secondary + "}]\n");
-        entry(round, file, benchmark, params, "OK", "");
+        addForkEntry(round, file, benchmark, params, "OK", "");
         return this;
     }
 
     public RunFolderBuilder failed(final int round, final String benchmark, final String spec, final String reason) {
-        entry(round, "", benchmark, Map.of("transport", spec, "messageBytes", "32"), "FAILED", reason);
+        addForkEntry(round, "", benchmark, Map.of("transport", spec, "messageBytes", "32"), "FAILED", reason);
         return this;
     }
 
-    private void entry(
+    private void addForkEntry(
             final int round,
             final String file,
             final String benchmark,
@@ -342,7 +342,7 @@ public final class RunFolderBuilder {
         finished = Math.max(finished, manifest.get("complete").asBoolean() ? round + 1 : 0);
     }
 
-    /** What disturbed the fork that was added last: one iteration of a second. Each of the three as JSON, braces and all. */
+    /** Adds a one-second noise sample to the most recent fork. Each argument is a JSON object. */
     public RunFolderBuilder noise(final String fork, final String server, final String host) {
         final ObjectNode node = noise.withArray("forks").addObject().put("index", index - 1);
         try {
@@ -356,13 +356,13 @@ public final class RunFolderBuilder {
         return this;
     }
 
-    /** A note of the fork that was added last. */
+    /** Adds a note to the most recent fork. */
     public RunFolderBuilder note(final String name, final String text) {
         ((ObjectNode) manifest.get("forks").get(index - 1)).withObject("/notes").put(name, text);
         return this;
     }
 
-    /** Writes the manifest and gives the folder. */
+    /** Writes the manifest and returns the run folder. */
     public Path write() {
         if (noise.has("forks")) {
             write("noise.json", noise.put("schema", "fizeau.noise/1").toPrettyString());

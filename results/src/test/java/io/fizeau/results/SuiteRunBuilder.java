@@ -3,6 +3,7 @@ package io.fizeau.results;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.Suite;
@@ -62,7 +63,7 @@ public final class SuiteRunBuilder {
     private void fork(Suite suite, Map<String, String> params, int round, ToDoubleFunction<Metric> factor) {
         ObjectNode secondary = JsonNodeFactory.instance.objectNode();
         ObjectNode primary = result(1000, "ops/s");
-        String distribution = suite.loop() == Suite.Loop.OPEN ? "response:" : "service:";
+        String distribution = suite.loop() == LoadModel.OPEN ? "response:" : "service:";
         if (suite.primaryMetrics().contains(Metrics.P99)) {
             secondary.set(distribution + "p50", result(1000, "ns"));
         }

@@ -19,32 +19,27 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to an {@link EchoServer}, driven by the thread that uses it. */
+/** A caller-driven connection to an {@link EchoServer}. */
 public final class EchoClient implements ConnectionHandler, AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final Node node;
     private final Connection connection;
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[1 << 20]);
-    private volatile long answers;
-    private volatile @Nullable CloseReason end;
-    private int number;
+    private volatile long echoCount;
+    private volatile @Nullable CloseReason closeReason;
+    private int sequence;
 
-    /**
-     * Connects.
-     *
-     * @param spec the transport.
-     * @param address where to.
-     */
+    /** Opens a node with the given spec and initiates a connection. */
     public EchoClient(final String spec, final Address address) {
         node = Transports.installed().resolve(spec).open(NodeContext.named("client", errors::add));
         connection = node.connect(address, this);
     }
 
-    /** Waits until it is open. */
-    public EchoClient opened() {
-        Connections.awaitOpen(node, connection, PATIENCE);
+    /** Waits until the connection is open, and returns this client. */
+    public EchoClient awaitOpen() {
+        Connections.awaitOpen(node, connection, TIMEOUT);
         return this;
     }
 
@@ -54,9 +49,9 @@ public final class EchoClient implements ConnectionHandler, AutoCloseable {
      * @param length its length, at least 4.
      */
     public void roundTrip(final int length) {
-        message.putInt(0, ++number);
-        final long expected = answers + 1;
-        final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        message.putInt(0, ++sequence);
+        final long expected = echoCount + 1;
+        final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         SendStatus status = connection.send(message, 0, length);
         while (status == SendStatus.BACK_PRESSURED && System.nanoTime() - deadlineNs < 0) {
             status = connection.send(message, 0, length);
@@ -65,23 +60,23 @@ public final class EchoClient implements ConnectionHandler, AutoCloseable {
         while (connection.flush() == SendStatus.BACK_PRESSURED && System.nanoTime() - deadlineNs < 0) {
             connection.poll(1);
         }
-        while (answers < expected && System.nanoTime() - deadlineNs < 0) {
+        while (echoCount < expected && System.nanoTime() - deadlineNs < 0) {
             connection.poll(1);
         }
-        assertThat(answers).isEqualTo(expected);
+        assertThat(echoCount).isEqualTo(expected);
     }
 
-    /** Waits for the end, and tells why. */
-    public @Nullable CloseReason awaitEnd() {
-        final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
-        while (end == null && System.nanoTime() - deadlineNs < 0) {
+    /** Waits until the connection closes, and returns the reason, or null on timeout. */
+    public @Nullable CloseReason awaitClosed() {
+        final long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (closeReason == null && System.nanoTime() - deadlineNs < 0) {
             node.poll(1);
             connection.poll(1);
         }
-        return end;
+        return closeReason;
     }
 
-    /** The connection under test. */
+    /** Returns the connection under test. */
     public Connection connection() {
         return connection;
     }
@@ -89,16 +84,16 @@ public final class EchoClient implements ConnectionHandler, AutoCloseable {
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
     public Delivery onMessage(final Connection from, final DirectBuffer buffer, final int offset, final int length) {
-        if (buffer.getInt(offset) != number) {
-            throw new IllegalStateException("echo " + buffer.getInt(offset) + " of message " + number);
+        if (buffer.getInt(offset) != sequence) {
+            throw new IllegalStateException("echo " + buffer.getInt(offset) + " of message " + sequence);
         }
-        answers++;
+        echoCount++;
         return Delivery.CONSUMED;
     }
 
     @Override
     public void onClosed(final Connection from, final CloseReason reason) {
-        end = reason;
+        closeReason = reason;
     }
 
     @Override

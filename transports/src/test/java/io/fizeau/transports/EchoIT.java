@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -27,20 +27,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A first look at each transport and each way of driving: one echo, one stream of messages, one end. */
+/** A smoke test of each transport and threading mode: echoes a stream of messages, then closes. */
 @Timeout(90)
 class EchoIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private Node server;
     private Node client;
     private Thread serverThread;
-    private volatile boolean isOver;
+    private volatile boolean isStopped;
 
     @AfterEach
     void close() throws InterruptedException {
-        isOver = true;
+        isStopped = true;
         if (serverThread != null) {
             serverThread.join();
         }
@@ -57,29 +57,29 @@ class EchoIT {
     @ValueSource(
             strings = {
                 "inproc?maxMessage=1m",
-                "inproc?maxMessage=1m&driving=own",
+                "inproc?maxMessage=1m&threading=internal",
                 "tcp-nio",
                 "tcp-nio?wait=select-now",
                 "tcp-nio?wait=select",
-                "tcp-nio?driving=own",
-                "tcp-nio?driving=own&wait=select",
-                "tcp-nio?sends=gathered",
+                "tcp-nio?threading=internal",
+                "tcp-nio?threading=internal&wait=select",
+                "tcp-nio?sends=batched",
                 "tcp-blocking",
-                "tcp-blocking?driving=own",
-                "tcp-blocking?sends=gathered",
-                "aeron-udp?term=4m",
-                "aeron-udp?term=4m&driving=own",
-                "aeron-udp?term=4m&sends=gathered&mtu=8192",
-                "aeron-ipc?term=4m",
-                "aeron-ipc?term=4m&driving=own",
-                "aeron-ipc?term=4m&sends=gathered"
+                "tcp-blocking?threading=internal",
+                "tcp-blocking?sends=batched",
+                "aeron-udp?termLength=4m",
+                "aeron-udp?termLength=4m&threading=internal",
+                "aeron-udp?termLength=4m&sends=batched&mtu=8192",
+                "aeron-ipc?termLength=4m",
+                "aeron-ipc?termLength=4m&threading=internal",
+                "aeron-ipc?termLength=4m&sends=batched"
             })
-    void shouldEchoMessagesInOrderAndNoticeTheEnd(final String spec) {
+    void shouldEchoMessagesInOrderAndDetectClose(final String spec) {
         final ConfiguredTransport transport = Transports.installed().resolve(spec);
         server = transport.open(NodeContext.named("server", errors::add));
         final Listener listener = server.listen(transport.loopbackAddress(), EchoIT::echo);
         serverThread = new Thread(() -> {
-            while (!isOver && listener.driving() == Driving.CALLER) {
+            while (!isStopped && listener.threadingMode() == ThreadingMode.CALLER) {
                 server.poll(16);
             }
         });
@@ -102,7 +102,7 @@ class EchoIT {
                 closed.set(reason);
             }
         });
-        Connections.awaitOpen(client, connection, PATIENCE);
+        Connections.awaitOpen(client, connection, TIMEOUT);
         final UnsafeBuffer message = new UnsafeBuffer(new byte[1 << 20]);
         final int count = 2_000;
         int sent = 0;

@@ -2,7 +2,7 @@ package io.fizeau.transports;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -17,52 +17,43 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** A node that echoes what it gets, polled by a thread of this class where the transport leaves that to the caller. */
+/** An echo server with a polling thread for caller-driven transports. */
 public final class EchoServer implements ConnectionHandler, AutoCloseable {
-    private final Queue<CloseReason> ends = new ConcurrentLinkedQueue<>();
+    private final Queue<CloseReason> closeReasons = new ConcurrentLinkedQueue<>();
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
     private final Node node;
     private final Listener listener;
     private final Thread thread = new Thread(this::run, "echo-server");
-    private volatile boolean isOver;
+    private volatile boolean isStopped;
 
-    /**
-     * Listens at a free loopback address.
-     *
-     * @param spec the transport.
-     */
+    /** Opens a node with the given spec and listens on an unused loopback address. */
     public EchoServer(final String spec) {
         this(spec, Transports.installed().resolve(spec).loopbackAddress());
     }
 
-    /**
-     * Listens at an address.
-     *
-     * @param spec the transport.
-     * @param address where.
-     */
+    /** Opens a node with the given spec and listens on the given address. */
     public EchoServer(final String spec, final Address address) {
         node = Transports.installed().resolve(spec).open(NodeContext.named("server", errors::add));
         listener = node.listen(address, this);
         thread.start();
     }
 
-    /** Where to connect to. */
+    /** Returns the listener's address. */
     public Address address() {
         return listener.address();
     }
 
-    /** The listener's counts. */
+    /** Returns the listener. */
     public Listener listener() {
         return listener;
     }
 
-    /** Why its connections closed, in order. */
-    public Queue<CloseReason> ends() {
-        return ends;
+    /** Returns the reasons of the closed connections, in order. */
+    public Queue<CloseReason> closeReasons() {
+        return closeReasons;
     }
 
-    /** What its error handler was told. */
+    /** Returns the errors that the node has reported. */
     public Queue<Throwable> errors() {
         return errors;
     }
@@ -79,19 +70,19 @@ public final class EchoServer implements ConnectionHandler, AutoCloseable {
 
     @Override
     public void onClosed(final Connection connection, final CloseReason reason) {
-        ends.add(reason);
+        closeReasons.add(reason);
     }
 
     private void run() {
         final IdleStrategy idle = new YieldingIdleStrategy();
-        while (!isOver && listener.driving() == Driving.CALLER) {
+        while (!isStopped && listener.threadingMode() == ThreadingMode.CALLER) {
             idle.idle(node.poll(64));
         }
     }
 
     @Override
     public void close() {
-        isOver = true;
+        isStopped = true;
         node.close();
         try {
             thread.join();

@@ -1,2 +1,2 @@
-/** Tests that hold for several transports. */
+/** Tests that apply to several transports. */
 package io.fizeau.transports;

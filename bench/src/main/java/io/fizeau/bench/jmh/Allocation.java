@@ -14,7 +14,7 @@ import org.openjdk.jmh.results.SampleTimeResult;
 import org.openjdk.jmh.util.SampleBuffer;
 
 /**
- * The heap allocation of one end's threads during one iteration. Immutable.
+ * The heap allocation of the client's or the server's threads during one iteration. Immutable.
  *
  * @param bytes the growth of the threads' allocation counters.
  * @param messages the number of messages in the same interval.

@@ -4,18 +4,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What {@code java -jar benchmarks.jar} starts: JMH's own main with one more profiler, {@link LatencyProfiler}, so that the rows of
- * an open loop are there without being asked for. Everything else is as JMH has it.
- */
+/** The entry point of {@code benchmarks.jar}: JMH's main with {@link LatencyProfiler} enabled by default. */
 public final class BenchmarksMain {
     private BenchmarksMain() {}
 
     /**
-     * Hands over to JMH.
+     * Delegates to JMH's main.
      *
      * @param args JMH's options.
-     * @throws IOException as JMH's main does.
+     * @throws IOException if JMH's main throws it.
      */
     public static void main(final String[] args) throws IOException {
         final List<String> all = new ArrayList<>(List.of(args));

@@ -1,8 +1,8 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.protocol.ForkFiles.AtomicFile;
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.core.latency.SlowestMessages;
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.SlowMessage;
+import io.fizeau.bench.protocol.AtomicFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,71 +16,67 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * The histograms of one fork as files: {@code PREFIX-LABEL.hlog}, one interval for each measured iteration, in HdrHistogram's own
- * log format, and {@code PREFIX-slowest.csv}. What was measured stands in comments at the head of each file, never in its name.
- * After each iteration each file is whole. Used by one thread.
+ * Writes a fork's histograms to {@code PREFIX-LABEL.hlog}, in HdrHistogram's log format with one interval per
+ * measurement iteration, and its slowest messages to {@code PREFIX-slowest.csv}. The benchmark and its parameters are
+ * in each log's header comment. Files are replaced atomically after each iteration. Not thread-safe.
  *
- * <p>If a file cannot be written, a fork leaves no histograms at all, and a line in JMH's log says why: its results go another way.
+ * <p>If a write fails, all of the fork's files are deleted and the error is printed to JMH's log. JMH's results are
+ * unaffected.
  */
 final class HistogramLogs {
     private static final double MS_PER_SECOND = 1_000.0;
-    /** The unit of the greatest value in a line's third column: milliseconds, as HdrHistogram's tools expect. */
+    /** Scales the max value column to milliseconds, as HdrHistogram's tools expect. */
     private static final double NS_PER_MS = 1e6;
 
     private final Path directory;
     private final String prefix;
-    private final String about;
+    private final String description;
     private final Map<String, List<Histogram>> intervals = new LinkedHashMap<>();
-    private final StringBuilder slowest = new StringBuilder("iteration,dueEpochNs,latencyNs\n");
+    private final StringBuilder slowest = new StringBuilder("iteration,intendedEpochNs,latencyNs\n");
     private int iterations;
-    private boolean isGivenUp; // by add
+    private boolean hasFailed; // written by add
 
     /**
-     * Creates the logs of a fork; writes nothing yet.
+     * Creates the logs of a fork without writing anything.
      *
-     * @param directory where to, made if it is missing.
-     * @param prefix what the files' names start with.
-     * @param about what is measured, in one line.
+     * @param directory the output directory; created if missing.
+     * @param prefix the file name prefix.
+     * @param description a one-line description of the benchmark.
      */
-    HistogramLogs(final Path directory, final String prefix, final String about) {
+    HistogramLogs(final Path directory, final String prefix, final String description) {
         this.directory = directory;
         this.prefix = prefix;
-        this.about = about;
+        this.description = description;
     }
 
-    /**
-     * Adds an iteration and writes the files anew.
-     *
-     * @param figures what it recorded.
-     * @param startEpochMs when it began.
-     * @param endEpochMs when it ended.
-     */
-    void add(final LatencyFigures figures, final long startEpochMs, final long endEpochMs) {
+    /** Adds an iteration and rewrites the files. */
+    void add(final IterationMetrics metrics, final long startEpochMs, final long endEpochMs) {
         iterations++;
-        if (isGivenUp) {
+        if (hasFailed) {
             return;
         }
         try {
             Files.createDirectories(directory);
             for (final Map.Entry<String, LatencyDistribution> entry :
-                    figures.distributions().entrySet()) {
+                    metrics.distributions().entrySet()) {
                 final Histogram interval = entry.getValue().histogram().copy();
                 interval.setStartTimeStamp(startEpochMs);
                 interval.setEndTimeStamp(endEpochMs);
-                final List<Histogram> all = intervals.computeIfAbsent(entry.getKey(), label -> new ArrayList<>());
-                all.add(interval);
-                AtomicFile.write(logOf(entry.getKey()), log(entry.getKey(), all));
+                final List<Histogram> histograms =
+                        intervals.computeIfAbsent(entry.getKey(), label -> new ArrayList<>());
+                histograms.add(interval);
+                AtomicFile.write(logFile(entry.getKey()), log(entry.getKey(), histograms));
             }
-            addSlowest(figures.slowest());
+            addSlowest(metrics.slowest());
         } catch (final IOException e) {
-            isGivenUp = true;
-            intervals.keySet().forEach(label -> remove(logOf(label)));
+            hasFailed = true;
+            intervals.keySet().forEach(label -> remove(logFile(label)));
             remove(slowestFile());
-            System.err.println("this fork leaves no histograms, they cannot be written to " + directory + ": " + e);
+            System.err.println("cannot write the histograms of this fork to " + directory + ": " + e);
         }
     }
 
-    private Path logOf(final String label) {
+    private Path logFile(final String label) {
         return directory.resolve(prefix + '-' + label + ".hlog");
     }
 
@@ -88,36 +84,36 @@ final class HistogramLogs {
         return directory.resolve(prefix + "-slowest.csv");
     }
 
-    /** Without its last iterations a log would be taken for the whole. */
+    /** Deletes a log that lacks its last iterations, so that it is not mistaken for a complete one. */
     private static void remove(final Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (final IOException e) {
-            System.err.println("an incomplete file stays: " + e);
+            System.err.println("cannot delete an incomplete file: " + e);
         }
     }
 
-    private void addSlowest(final List<SlowestMessages.Slow> messages) throws IOException {
+    private void addSlowest(final List<SlowMessage> messages) throws IOException {
         if (messages.isEmpty()) {
             return;
         }
         final long epochNs = System.currentTimeMillis() * 1_000_000 - System.nanoTime();
-        for (final SlowestMessages.Slow slow : messages) {
-            slowest.append(iterations + "," + (epochNs + slow.dueNs()) + ',' + slow.latencyNs() + '\n');
+        for (final SlowMessage slow : messages) {
+            slowest.append(iterations + "," + (epochNs + slow.intendedSendNs()) + ',' + slow.latencyNs() + '\n');
         }
         AtomicFile.write(slowestFile(), slowest.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private byte[] log(final String label, final List<Histogram> all) {
+    private byte[] log(final String label, final List<Histogram> histograms) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final HistogramLogWriter writer = new HistogramLogWriter(bytes);
-        writer.outputComment("[" + label + " in nanoseconds; " + about + "]");
+        writer.outputComment("[" + label + " in nanoseconds; " + description + "]");
         writer.outputLogFormatVersion();
-        final long baseMs = all.get(0).getStartTimeStamp();
+        final long baseMs = histograms.get(0).getStartTimeStamp();
         writer.outputBaseTime(baseMs);
         writer.outputStartTime(baseMs);
         writer.outputLegend();
-        for (final Histogram interval : all) {
+        for (final Histogram interval : histograms) {
             writer.outputIntervalHistogram(
                     (interval.getStartTimeStamp() - baseMs) / MS_PER_SECOND,
                     (interval.getEndTimeStamp() - baseMs) / MS_PER_SECOND,

@@ -1,7 +1,7 @@
 package io.fizeau.bench.jmh;
 
 import io.fizeau.bench.common.settings.SliceSettings;
-import io.fizeau.bench.fork.load.PhaseReport.LedgerCounts;
+import io.fizeau.bench.fork.load.OpenLoopCounts;
 import io.fizeau.results.metric.WarmUpMetrics;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
@@ -21,12 +21,13 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * The latencies and the ledger of each measured iteration, as secondary rows: {@code response}, {@code service}, {@code lateness},
- * {@code send} and {@code flight} with their percentiles ({@link LatencyResult}), and {@code ledger:due}, {@code ledger:accepted}
- * and so on. Adds nothing to a benchmark that records none.
+ * A JMH profiler that reports the latencies and message counters of each measurement iteration as secondary results:
+ * {@code response}, {@code service}, {@code lateness} (schedule lag), {@code send} and {@code flight} with their
+ * percentiles ({@link LatencyResult}), and {@code messages:*}. It adds nothing for a benchmark that publishes no
+ * {@link IterationMetrics}.
  *
- * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:hlog=DIR;prefix=TEXT} writes the histograms of each fork into a directory as
- * well; without a prefix the files are named after the benchmark and the fork's process.
+ * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:hlog=DIR;prefix=TEXT} also writes each fork's histogram logs. The
+ * default prefix is the benchmark name and the fork's PID.
  */
 public final class LatencyProfiler implements InternalProfiler {
     private static final String HLOG = "hlog=";
@@ -34,14 +35,14 @@ public final class LatencyProfiler implements InternalProfiler {
 
     private final @Nullable Path directory;
     private final String prefix;
-    private @Nullable HistogramLogs logs; // by JMH's thread
+    private @Nullable HistogramLogs logs; // this and the following fields are confined to JMH's thread
     private final List<Result<?>> primaries = new ArrayList<>(); // of the current interval
-    private int iteration; // by JMH's thread
-    private long jitAtStartMs; // by JMH's thread
-    private long startEpochMs; // by JMH's thread
+    private int iteration;
+    private long jitAtStartMs;
+    private long startEpochMs;
 
     /**
-     * Writes no files.
+     * Creates a profiler that writes no histogram logs.
      *
      * @throws ProfilerException never.
      */
@@ -50,30 +51,30 @@ public final class LatencyProfiler implements InternalProfiler {
     }
 
     /**
-     * With options.
+     * Creates a profiler with semicolon-separated options.
      *
-     * @throws ProfilerException if one is unknown.
+     * @throws ProfilerException if an option is unknown.
      */
     public LatencyProfiler(final String options) throws ProfilerException {
         Path hlog = null;
-        String named = "";
+        String prefixOption = "";
         for (final String option : options.split(";", -1)) {
             if (option.startsWith(HLOG)) {
                 hlog = Path.of(option.substring(HLOG.length()));
             } else if (option.startsWith(PREFIX)) {
-                named = option.substring(PREFIX.length());
+                prefixOption = option.substring(PREFIX.length());
             } else if (!option.isEmpty()) {
                 throw new ProfilerException(
                         "unknown option '" + option + "': the known ones are hlog=DIR and prefix=TEXT");
             }
         }
         this.directory = hlog;
-        this.prefix = named;
+        this.prefix = prefixOption;
     }
 
     @Override
     public String getDescription() {
-        return "Latencies from when a message was due, and what became of each message";
+        return "Latencies from the intended send time, and message counters";
     }
 
     @Override
@@ -85,7 +86,7 @@ public final class LatencyProfiler implements InternalProfiler {
             return;
         }
         primaries.clear();
-        LatencyFigures.take();
+        IterationMetrics.take();
         Allocation.takeForClient();
         jitAtStartMs = jitMs();
         startEpochMs = System.currentTimeMillis();
@@ -99,34 +100,34 @@ public final class LatencyProfiler implements InternalProfiler {
         for (final Result<?> primary : result.getRawPrimaryResults()) {
             primaries.add(primary);
         }
-        final LatencyFigures figures = LatencyFigures.take();
-        if (figures == null || iterationParams.getType() != IterationType.MEASUREMENT) {
+        final IterationMetrics metrics = IterationMetrics.take();
+        if (metrics == null || iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
         final double jitFraction =
                 (double) (jitMs() - jitAtStartMs) / Math.max(1, System.currentTimeMillis() - startEpochMs);
         if (directory != null) {
-            logs(benchmarkParams, directory).add(figures, startEpochMs, System.currentTimeMillis());
+            logs(benchmarkParams, directory).add(metrics, startEpochMs, System.currentTimeMillis());
         }
-        final List<Result<?>> rows = new ArrayList<>();
-        figures.distributions().forEach((label, distribution) -> rows.add(new LatencyResult(label, distribution)));
-        addLedger(rows, figures.counts());
-        if (figures.figures().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
+        final List<Result<?>> results = new ArrayList<>();
+        metrics.distributions().forEach((label, distribution) -> results.add(new LatencyResult(label, distribution)));
+        addMessageCounters(results, metrics.counts());
+        if (metrics.scalars().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
             // Suites without a fixture must also be marked if they have not settled.
-            rows.add(new IntervalResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
+            results.add(new IntervalResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
         }
-        for (final Figure figure : figures.figures()) {
-            if (!Double.isNaN(figure.value())) {
-                rows.add(new IntervalResult(figure.label(), figure.value(), figure.unit(), figure.over()));
+        for (final SecondaryMetric scalar : metrics.scalars()) {
+            if (!Double.isNaN(scalar.value())) {
+                results.add(new IntervalResult(scalar.label(), scalar.value(), scalar.unit(), scalar.aggregation()));
             }
         }
         // JMH also calls profilers after a failed iteration, which has no primary result.
         Allocation.takeForClient()
                 .filter(allocation -> !result.getRawPrimaryResults().isEmpty())
                 .map(allocation -> allocation.withoutSampleBuffers(primaries, benchmarkParams.getTimeUnit()))
-                .flatMap(allocation -> allocation.perMessage(LatencyFigures.CLIENT_ALLOCATION))
-                .ifPresent(rows::add);
-        return rows;
+                .flatMap(allocation -> allocation.perMessage(IterationMetrics.CLIENT_ALLOCATION))
+                .ifPresent(results::add);
+        return results;
     }
 
     private static long jitMs() {
@@ -134,35 +135,35 @@ public final class LatencyProfiler implements InternalProfiler {
         return jit != null && jit.isCompilationTimeMonitoringSupported() ? jit.getTotalCompilationTime() : 0;
     }
 
-    private static void addLedger(final List<Result<?>> rows, final LedgerCounts counts) {
-        if (counts.due() == 0) {
+    private static void addMessageCounters(final List<Result<?>> results, final OpenLoopCounts counts) {
+        if (counts.scheduled() == 0) {
             return;
         }
-        add(rows, "due", counts.due());
-        add(rows, "accepted", counts.accepted());
-        add(rows, "unsent", counts.unsent());
-        add(rows, "onTime", counts.onTime());
-        add(rows, "late", counts.late());
-        add(rows, "lost", counts.lost());
-        add(rows, "duplicated", counts.duplicated());
-        add(rows, "reordered", counts.reordered());
-        add(rows, "corrupt", counts.corrupt());
-        add(rows, "refused", counts.refused());
-        add(rows, "stale", counts.stale());
-        add(rows, "backlog", counts.backlog());
+        add(results, "scheduled", counts.scheduled());
+        add(results, "accepted", counts.accepted());
+        add(results, "unsent", counts.unsent());
+        add(results, "onTime", counts.onTime());
+        add(results, "late", counts.late());
+        add(results, "lost", counts.lost());
+        add(results, "duplicated", counts.duplicated());
+        add(results, "reordered", counts.reordered());
+        add(results, "corrupt", counts.corrupt());
+        add(results, "backPressured", counts.backPressured());
+        add(results, "stale", counts.stale());
+        add(results, "backlog", counts.backlog());
     }
 
-    private static void add(final List<Result<?>> rows, final String name, final long count) {
-        rows.add(new IntervalResult("ledger:" + name, count, "#", AggregationPolicy.SUM));
+    private static void add(final List<Result<?>> results, final String name, final long count) {
+        results.add(new IntervalResult("messages:" + name, count, "#", AggregationPolicy.SUM));
     }
 
-    private HistogramLogs logs(final BenchmarkParams params, final Path where) {
-        HistogramLogs open = logs;
-        if (open == null) {
-            open = new HistogramLogs(where, name(params), about(params));
-            logs = open;
+    private HistogramLogs logs(final BenchmarkParams params, final Path logDirectory) {
+        HistogramLogs current = logs;
+        if (current == null) {
+            current = new HistogramLogs(logDirectory, name(params), describe(params));
+            logs = current;
         }
-        return open;
+        return current;
     }
 
     private String name(final BenchmarkParams params) {
@@ -176,7 +177,7 @@ public final class LatencyProfiler implements InternalProfiler {
                 + ProcessHandle.current().pid();
     }
 
-    private static String about(final BenchmarkParams params) {
+    private static String describe(final BenchmarkParams params) {
         final StringJoiner text = new StringJoiner(" ");
         text.add("benchmark=" + params.getBenchmark());
         for (final String name : params.getParamsKeys()) {

@@ -1,6 +1,6 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.core.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyDistribution;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,12 +11,12 @@ import org.openjdk.jmh.results.ResultRole;
 import org.openjdk.jmh.results.ScalarDerivativeResult;
 
 /**
- * Latencies on their way through JMH: from the iteration to the fork, from the fork to the host, and into its console and JSON. It
- * carries the distribution itself, so that over iterations and forks the distributions are merged, and the percentiles in the rows
- * are those of all messages; JMH's own results would average them.
+ * A JMH result that carries a full latency distribution. Aggregation over iterations and forks merges the
+ * distributions, so the percentiles cover all messages; JMH's scalar results would average them.
  *
- * <p>The row of this result is the mean. Behind it come {@code :p50}, {@code :p90}, {@code :p99}, {@code :p99.9}, {@code :p99.99}
- * and {@code :max}, a percentile only where enough stands behind it ({@link LatencyDistribution#isSupported}). All in nanoseconds.
+ * <p>The score is the mean. The derivative results are {@code :p50}, {@code :p90}, {@code :p99}, {@code :p99.9},
+ * {@code :p99.99} and {@code :max}; a percentile is omitted if it has too few samples
+ * ({@link LatencyDistribution#isSupported}). All values are in nanoseconds.
  */
 public final class LatencyResult extends Result<LatencyResult> {
     private static final long serialVersionUID = 1L;
@@ -26,22 +26,13 @@ public final class LatencyResult extends Result<LatencyResult> {
 
     private final LatencyDistribution distribution;
 
-    /**
-     * Creates a result.
-     *
-     * @param label the row's name.
-     * @param distribution the latencies.
-     */
+    /** Creates a result with the given label. */
     public LatencyResult(final String label, final LatencyDistribution distribution) {
         super(ResultRole.SECONDARY, label, of(distribution.meanNs()), UNIT, AggregationPolicy.AVG);
         this.distribution = distribution;
     }
 
-    /**
-     * The latencies.
-     *
-     * @return the distribution, merged as far as this result is.
-     */
+    /** Returns the distribution, merged over everything that this result aggregates. */
     public LatencyDistribution distribution() {
         return distribution;
     }
@@ -58,17 +49,17 @@ public final class LatencyResult extends Result<LatencyResult> {
 
     @Override
     protected Collection<? extends Result<?>> getDerivativeResults() {
-        final List<Result<?>> rows = new ArrayList<>();
+        final List<Result<?>> results = new ArrayList<>();
         for (final double percentile : PERCENTILES) {
             if (distribution.isSupported(percentile)) {
-                rows.add(row(name(percentile), (double) distribution.percentileNs(percentile)));
+                results.add(derivativeResult(name(percentile), (double) distribution.percentileNs(percentile)));
             }
         }
-        rows.add(row("max", (double) distribution.maxNs()));
-        return rows;
+        results.add(derivativeResult("max", (double) distribution.maxNs()));
+        return results;
     }
 
-    private Result<?> row(final String name, final double valueNs) {
+    private Result<?> derivativeResult(final String name, final double valueNs) {
         return new ScalarDerivativeResult(label + ':' + name, valueNs, UNIT, AggregationPolicy.AVG);
     }
 

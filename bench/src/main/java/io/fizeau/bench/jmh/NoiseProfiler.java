@@ -1,13 +1,13 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.common.noise.NoiseFigure;
-import io.fizeau.bench.common.noise.NoiseFigure.NoiseValue;
-import io.fizeau.bench.common.noise.NoiseFigure.Scope;
-import io.fizeau.bench.common.noise.NoiseMeter.NoiseReport;
+import io.fizeau.bench.common.noise.NoiseMetric;
+import io.fizeau.bench.common.noise.NoiseReport;
+import io.fizeau.bench.common.noise.NoiseScope;
+import io.fizeau.bench.common.noise.NoiseValue;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.protocol.ForkFiles;
-import io.fizeau.bench.server.ServerStatistics.ServerNoise;
+import io.fizeau.bench.server.ServerNoise;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,28 +23,28 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * What disturbed each measured iteration, as secondary rows {@code noise:hiccup.max}, {@code noise:steal} and so on for the fork
- * and its host, {@code noise:server.hiccup.max} and so on for the server's process: those that are known. All of it, with the
- * reasons for what is not known, goes beside the fork's notes. Noise changes no number; it can only mark it.
+ * A JMH profiler that reports the system noise of each measurement iteration as secondary results: {@code noise:*} for
+ * the fork and its host, and {@code noise:server.*} for the server process. Unavailable metrics are omitted; the full
+ * report, with the reasons, is written next to the fork's notes. Noise only flags results; it never changes them.
  *
- * <p>Used with {@code -prof io.fizeau.bench.jmh.NoiseProfiler}, before {@code -prof gc}: what reading allocates at the iteration's
- * edges would count as the benchmark's otherwise.
+ * <p>Specify {@code -prof io.fizeau.bench.jmh.NoiseProfiler} before {@code -prof gc}, or its allocation at the
+ * iteration boundaries counts as the benchmark's.
  */
 public final class NoiseProfiler implements InternalProfiler {
     private static final double NS_PER_MS = 1e6;
 
     private final List<Map<String, Object>> iterations = new ArrayList<>();
-    private int iteration; // by JMH's thread
+    private int iteration; // confined to JMH's thread
 
     @Override
     public String getDescription() {
-        return "What the machine and the JVM did that may have disturbed an iteration";
+        return "Host and JVM noise during an iteration";
     }
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
         if (startsInterval()) {
-            NoiseWatch.begin();
+            ForkNoiseMonitor.begin();
         }
     }
 
@@ -57,26 +57,26 @@ public final class NoiseProfiler implements InternalProfiler {
         if (!startsInterval()) {
             return List.of();
         }
-        final NoiseWatch.Noise noise = NoiseWatch.end();
+        final IterationNoiseReport noise = ForkNoiseMonitor.end();
         if (iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
         final Optional<NoiseReport> server = ServerNoise.parse(noise.server());
-        final Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("iteration", iterations.size() + 1);
-        figures.put("durationMs", noise.here().durationNs() / NS_PER_MS);
-        figures.put("fork", json(noise.here(), Scope.PROCESS));
-        figures.put(
+        final Map<String, Object> metrics = new LinkedHashMap<>();
+        metrics.put("iteration", iterations.size() + 1);
+        metrics.put("durationMs", noise.local().durationNs() / NS_PER_MS);
+        metrics.put("fork", json(noise.local(), NoiseScope.PROCESS));
+        metrics.put(
                 "server",
-                server.<Object>map(report -> json(report, Scope.PROCESS)).orElse(noise.server()));
-        figures.put("host", json(noise.here(), Scope.HOST));
-        iterations.add(figures);
-        BenchProperties.read().notes().ifPresent(path -> ForkFiles.write(ForkFiles.noise(path), iterations));
-        final List<Result<?>> rows = new ArrayList<>();
-        noise.here().values().forEach((figure, value) -> addRow(rows, "noise:", figure, value));
-        server.ifPresent(report ->
-                report.of(Scope.PROCESS).forEach((figure, value) -> addRow(rows, "noise:server.", figure, value)));
-        return rows;
+                server.<Object>map(report -> json(report, NoiseScope.PROCESS)).orElse(noise.server()));
+        metrics.put("host", json(noise.local(), NoiseScope.HOST));
+        iterations.add(metrics);
+        BenchProperties.read().notesFile().ifPresent(path -> ForkFiles.write(ForkFiles.noise(path), iterations));
+        final List<Result<?>> results = new ArrayList<>();
+        noise.local().values().forEach((metric, value) -> addResult(results, "noise:", metric, value));
+        server.ifPresent(report -> report.of(NoiseScope.PROCESS)
+                .forEach((metric, value) -> addResult(results, "noise:server.", metric, value)));
+        return results;
     }
 
     private boolean startsInterval() {
@@ -85,24 +85,24 @@ public final class NoiseProfiler implements InternalProfiler {
                 .orElse(true);
     }
 
-    /** A number where there is one, else the text that says why not. */
-    private static Map<String, Object> json(final NoiseReport report, final Scope scope) {
-        final Map<String, Object> figures = new LinkedHashMap<>();
+    /** Maps each metric to its value, or to the reason why it is unavailable. */
+    private static Map<String, Object> json(final NoiseReport report, final NoiseScope scope) {
+        final Map<String, Object> metrics = new LinkedHashMap<>();
         report.of(scope)
-                .forEach((figure, value) ->
-                        figures.put(figure.label(), value.isKnown() ? (Object) value.value() : value.text()));
-        return figures;
+                .forEach((metric, value) ->
+                        metrics.put(metric.label(), value.isKnown() ? (Object) value.value() : value.text()));
+        return metrics;
     }
 
-    private static void addRow(
-            final List<Result<?>> rows, final String prefix, final NoiseFigure figure, final NoiseValue value) {
+    private static void addResult(
+            final List<Result<?>> results, final String prefix, final NoiseMetric metric, final NoiseValue value) {
         if (value.isKnown()) {
-            final AggregationPolicy policy = switch (figure) {
+            final AggregationPolicy policy = switch (metric) {
                 case HICCUP_MAX, HICCUP_P99 -> AggregationPolicy.MAX;
                 case LOAD -> AggregationPolicy.AVG;
                 default -> AggregationPolicy.SUM;
             };
-            rows.add(new IntervalResult(prefix + figure.label(), value.value(), figure.unit(), policy));
+            results.add(new IntervalResult(prefix + metric.label(), value.value(), metric.unit(), policy));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.jmh.Figure.IterationFigures;
 import io.fizeau.bench.server.ServerStatistics;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,23 +13,27 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * What the server spent, beside the score: {@code server:messages} (how many arrived in the iteration, JMH's calls outside the
- * timed window among them), {@code server:alloc.norm} (bytes allocated by the serving threads per message) and
- * {@code server:cpu.norm} (their processor time per message; of a spinning thread that is only the time between messages), and,
- * where threads of the server spin, {@code server:polls.useful} (the share of their polls that found something: what is left of 1
- * is how far they are from their limit).
+ * A JMH profiler that reports the server's costs as secondary results.
  *
- * <p>Used with {@code -prof io.fizeau.bench.jmh.ServerProfiler}. Adds nothing where the server's figures cannot be had.
+ * <ul> <li>{@code server:messages}: the messages received in the iteration, including JMH's calls outside the timed
+ * window.
+ *   <li>{@code server:alloc.norm}: the bytes that the server threads allocated per message.
+ *   <li>{@code server:cpu.norm}: their CPU time per message; for a spinning thread, this is just the message interval.
+ *   <li>{@code server:polls.useful}: the fraction of polls that did work, if threads spin; the remainder is their
+ *       headroom. </ul>
+ *
+ * <p>Enable it with {@code -prof io.fizeau.bench.jmh.ServerProfiler}. It adds nothing if the server's statistics are
+ * unavailable.
  */
 public final class ServerProfiler implements InternalProfiler {
     @Override
     public String getDescription() {
-        return "What the benchmark's server allocated and how long it ran, per message";
+        return "Server allocation and CPU time per message";
     }
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmarkParams, final IterationParams iterationParams) {
-        IterationFigures.take();
+        ServerStatisticsHolder.take();
     }
 
     @Override
@@ -38,24 +41,26 @@ public final class ServerProfiler implements InternalProfiler {
             final BenchmarkParams benchmarkParams,
             final IterationParams iterationParams,
             final IterationResult result) {
-        final ServerStatistics figures = IterationFigures.take();
-        if (figures == null || figures.messages() == 0 || iterationParams.getType() != IterationType.MEASUREMENT) {
+        final ServerStatistics statistics = ServerStatisticsHolder.take();
+        if (statistics == null
+                || statistics.messages() == 0
+                || iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
-        final double messages = figures.messages();
-        final List<Result<?>> rows = new ArrayList<>(List.of(
+        final double messages = statistics.messages();
+        final List<Result<?>> results = new ArrayList<>(List.of(
                 new IntervalResult("server:messages", messages, "#", AggregationPolicy.SUM),
-                new IntervalResult("server:cpu.norm", figures.cpuNs() / messages, "ns/op", AggregationPolicy.AVG)));
-        new Allocation(figures.allocatedBytes(), figures.messages())
+                new IntervalResult("server:cpu.norm", statistics.cpuNs() / messages, "ns/op", AggregationPolicy.AVG)));
+        new Allocation(statistics.allocatedBytes(), statistics.messages())
                 .perMessage("server:alloc.norm")
-                .ifPresent(rows::add);
-        if (figures.polls() > 0) {
-            rows.add(new IntervalResult(
+                .ifPresent(results::add);
+        if (statistics.polls() > 0) {
+            results.add(new IntervalResult(
                     "server:polls.useful",
-                    (double) figures.usefulPolls() / figures.polls(),
-                    "share",
+                    (double) statistics.usefulPolls() / statistics.polls(),
+                    "fraction",
                     AggregationPolicy.AVG));
         }
-        return rows;
+        return results;
     }
 }

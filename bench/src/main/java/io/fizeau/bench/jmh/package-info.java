@@ -1,4 +1,4 @@
-/** What JMH gets from us beside the score: the server's figures as secondary results. */
+/** JMH profilers and secondary results: latencies, allocation, noise and server costs. */
 @NullMarked
 package io.fizeau.bench.jmh;
 

@@ -1,9 +1,7 @@
 package io.fizeau.bench.protocol;
 
 import io.fizeau.bench.common.stall.StallDetector;
-import io.fizeau.bench.protocol.LoadSettings.Check;
 import io.fizeau.core.message.BenchmarkFrame;
-import io.fizeau.core.message.ControlFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -24,51 +22,52 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
- * The far end of every measurement: sends messages back or counts them, as the client of each connection asks by
- * {@link ControlFrame}s, and checks them on the way. Before a client has asked for anything, whatever comes is sent back and counted.
+ * The server-side handler of every benchmark. It validates messages and echoes, counts or fans them out, as each client
+ * requests with {@link ControlFrame}s. Before the first request, it echoes and counts every message.
  *
- * <p>The callbacks come on the threads that drive the connections, one at a time for each connection. {@link #counts()} may be
- * called by any thread; it holds what was counted up to the last control frame, credit or close of each connection, so that
- * counting costs the hot path no shared write.
+ * <p>Callbacks run on the threads that drive the connections, serially per connection. {@link #counts()} is
+ * thread-safe. It reflects each connection's last control frame, credit or close, which keeps shared writes off the hot
+ * path.
  */
 public final class EchoHandler implements ConnectionHandler {
     private static final int SINK_BIT = 1;
     private static final int CONTENT_BIT = 2;
     private static final int FAN_OUT_BIT = 4;
 
-    /** No phase: its run would be that of control frames. */
-    private static final long NOT_JOINED = ControlFrame.RUN & 0xffffffffL;
+    /** A sentinel that matches no phase, because it has the run ID of control frames. */
+    private static final long NOT_JOINED = ControlFrame.CONTROL_RUN & 0xffffffffL;
 
     private final boolean isFlushedInCallback;
-    private final boolean isObeying;
+    private final boolean handlesControlFrames;
     private final ServiceTime serviceTime;
-    private final boolean isWorking;
-    private final List<Session> owing = new ArrayList<>();
+    private final boolean hasServiceTime;
+    private final List<EchoSession> pendingFlush = new ArrayList<>();
     private volatile boolean hasClosed; // set by any thread
-    private volatile Session[] receivers = {}; // replaced, under this, when one joins or leaves
+    private volatile EchoSession[] receivers = {}; // copy-on-write, guarded by this
     private final AtomicInteger openCount = new AtomicInteger();
-    private final Set<Connection> open = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> openConnections = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Connection newest;
     private final LongAdder messages = new LongAdder();
     private final LongAdder bytes = new LongAdder();
-    private final LongAdder wrong = new LongAdder();
+    private final LongAdder corrupt = new LongAdder();
     private volatile Consumer<Boolean> pauseListener = isPaused -> {};
     private StallDetector stalls = StallDetector.DISABLED; // written by the only delivering thread
 
     /**
-     * A responder for the listeners of one node.
+     * Creates a handler for the listeners of one node.
      *
-     * @param isFlushedInCallback true if nobody calls {@link #flush()}: then each answer is flushed as it is sent. False if one
-     *     thread polls the whole node and calls {@link #flush()} whenever it goes idle.
-     * @param serviceTime how long it works on each message before it sends it back.
-     * @param isObeying false for transports that do not keep the boundaries of messages, whose pieces mean nothing: then nothing is
-     *     taken for a request, and whatever comes is sent back.
+     * @param isFlushedInCallback true to flush each response immediately; false if one thread polls the node and calls
+     *     {@link #flush()} whenever it goes idle.
+     * @param serviceTime the simulated work per message before the echo.
+     * @param handlesControlFrames whether control frames are interpreted; false for transports without message boundaries, where
+     *     everything is echoed.
      */
-    public EchoHandler(final boolean isFlushedInCallback, final ServiceTime serviceTime, final boolean isObeying) {
+    public EchoHandler(
+            final boolean isFlushedInCallback, final ServiceTime serviceTime, final boolean handlesControlFrames) {
         this.isFlushedInCallback = isFlushedInCallback;
         this.serviceTime = serviceTime;
-        this.isWorking = serviceTime.isSome();
-        this.isObeying = isObeying;
+        this.hasServiceTime = serviceTime.isEnabled();
+        this.handlesControlFrames = handlesControlFrames;
     }
 
     /** Emits a heartbeat after each echo, because one poll can deliver a long backlog. For the only delivering thread. */
@@ -82,37 +81,28 @@ public final class EchoHandler implements ConnectionHandler {
     }
 
     /** Returns the bits of a control message that select the role and the payload check of a phase. */
-    public static int roleBits(final Role role, final Check check) {
+    public static int roleBits(final ServerRole role, final MessageCheck check) {
         final int bits = switch (role) {
             case ECHO -> 0;
             case SINK -> SINK_BIT;
             case FAN_OUT -> FAN_OUT_BIT;
         };
-        return bits | (check == Check.CONTENT ? CONTENT_BIT : 0);
+        return bits | (check == MessageCheck.CONTENT ? CONTENT_BIT : 0);
     }
 
-    /**
-     * What was counted so far.
-     *
-     * @return sums over all connections.
-     */
+    /** Returns the counters, summed over all connections. */
     public EchoCounts counts() {
-        return new EchoCounts(messages.sum(), bytes.sum(), wrong.sum());
+        return new EchoCounts(messages.sum(), bytes.sum(), corrupt.sum());
     }
 
-    /**
-     * How many connections are open.
-     *
-     * @return a count.
-     */
+    /** Returns the number of open connections. */
     public int openCount() {
         return openCount.get();
     }
 
     /**
-     * The connection that is open, if there is just one: polling it alone is the fastest way to wait.
-     *
-     * @return the connection, or null if there are none or several.
+     * Returns the open connection if there is exactly one, or else null. Polling it directly is faster than polling the
+     * node.
      */
     public @Nullable Connection onlyConnection() {
         final Connection connection = newest;
@@ -121,25 +111,26 @@ public final class EchoHandler implements ConnectionHandler {
                 : null;
     }
 
-    /** Pushes on what the callbacks sent. For the thread that polls the node, whenever it goes idle. */
+    /** Flushes the responses that the callbacks sent. The polling thread calls it whenever it goes idle. */
     public void flush() {
-        for (int i = owing.size() - 1; i >= 0; i--) {
-            final Session session = owing.get(i);
+        for (int i = pendingFlush.size() - 1; i >= 0; i--) {
+            final EchoSession session = pendingFlush.get(i);
             if (session.connection.flush() != SendStatus.BACK_PRESSURED) {
-                session.isOwing = false;
-                owing.remove(i);
+                session.isFlushPending = false;
+                pendingFlush.remove(i);
             }
         }
     }
 
     /**
-     * Half-closes all connections. To be called again until it returns true. For a thread that may send on them.
+     * Half-closes all connections; call it repeatedly until it returns true. The calling thread must be allowed to send
+     * on them.
      *
-     * @return whether every answer was delivered, or can be no more.
+     * @return whether every response has been delivered or has become undeliverable.
      */
     public boolean shutdownOutput() {
         boolean isDone = true;
-        for (final Connection connection : open) {
+        for (final Connection connection : openConnections) {
             isDone &= connection.shutdownOutput() != SendStatus.BACK_PRESSURED;
         }
         return isDone;
@@ -149,15 +140,15 @@ public final class EchoHandler implements ConnectionHandler {
     public void onOpen(final Connection connection) {
         openCount.incrementAndGet();
         newest = connection;
-        open.add(connection);
-        connection.attach(new Session(connection));
+        openConnections.add(connection);
+        connection.attach(new EchoSession(connection));
     }
 
     @Override
     public void onClosed(final Connection connection, final CloseReason reason) {
-        open.remove(connection);
+        openConnections.remove(connection);
         hasClosed = true;
-        if (connection.attachment() instanceof Session session) {
+        if (connection.attachment() instanceof EchoSession session) {
             session.publish();
             session.join(false);
             openCount.decrementAndGet();
@@ -170,39 +161,40 @@ public final class EchoHandler implements ConnectionHandler {
     @Override
     public Delivery onMessage(
             final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        final Session session = (Session) connection.attachment();
+        final EchoSession session = (EchoSession) connection.attachment();
         if (session == null) {
-            throw new IllegalStateException("a message came before onOpen: the transport breaks the interface");
+            throw new IllegalStateException(
+                    "onMessage was called before onOpen: the transport violates the SPI contract");
         }
         return session.isExpected(buffer, offset, length)
                 ? session.onExpected(buffer, offset, length)
-                : session.onOther(buffer, offset, length);
+                : session.onUnexpected(buffer, offset, length);
     }
 
     /** A busy server does not flush, and must not retain connections whose buffers have left the memory budget. */
     private void dropClosed() {
         if (hasClosed) {
             hasClosed = false;
-            owing.removeIf(session -> session.connection.state() == ConnectionState.CLOSED);
+            pendingFlush.removeIf(session -> session.connection.state() == ConnectionState.CLOSED);
         }
     }
 
-    private synchronized void joinOrLeave(final Session session, final boolean joins) {
-        final List<Session> others = new ArrayList<>(List.of(receivers));
+    private synchronized void joinOrLeave(final EchoSession session, final boolean joins) {
+        final List<EchoSession> updated = new ArrayList<>(List.of(receivers));
         if (joins) {
-            others.add(session);
+            updated.add(session);
         } else {
-            others.remove(session);
+            updated.remove(session);
         }
-        receivers = others.toArray(new Session[0]);
+        receivers = updated.toArray(new EchoSession[0]);
     }
 
-    /** One connection's phase; used by the thread that drives the connection. */
-    private final class Session {
+    /** The phase state of one connection. Confined to the thread that drives the connection. */
+    private final class EchoSession {
         private final Connection connection;
-        private final UnsafeBuffer answer = new UnsafeBuffer(new byte[ControlFrame.BYTES]);
+        private final UnsafeBuffer responseBuffer = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
 
-        private int run;
+        private int runId;
         private int phase;
         private int messageBytes = -1;
         private long runAndPhase;
@@ -210,22 +202,22 @@ public final class EchoHandler implements ConnectionHandler {
         private boolean isSink;
         private boolean isFanOut;
         private boolean isContentChecked;
-        private long creditEvery;
-        private long untilCredit;
+        private long messagesPerCredit;
+        private long messagesUntilCredit;
 
-        private long arrived;
-        private long next;
-        private long wrongOnes;
+        private long received;
+        private long nextSequence;
+        private long corruptCount;
         private long outOfOrder;
-        private long publishedArrived;
-        private long publishedWrong;
-        private boolean isOwing;
-        private long worked = -1;
-        private Session @Nullable [] addressed; // those that joined before the message that is being fanned out
-        private int fannedOut; // of them
-        private volatile long joinedPhase = NOT_JOINED; // by its own thread, for those that send to it
+        private long publishedReceived;
+        private long publishedCorrupt;
+        private boolean isFlushPending;
+        private long lastServedSequence = -1;
+        private EchoSession @Nullable [] fanOutSnapshot; // snapshot of the receivers of a back-pressured fan-out
+        private int fanOutIndex; // the next position in that snapshot
+        private volatile long joinedPhase = NOT_JOINED; // written by this session's thread, read by fan-out senders
 
-        Session(final Connection connection) {
+        EchoSession(final Connection connection) {
             this.connection = connection;
         }
 
@@ -236,60 +228,62 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         Delivery onExpected(final DirectBuffer buffer, final int offset, final int length) {
-            if (isWorking && isEcho && !isContentChecked) {
-                work(buffer, offset);
+            if (hasServiceTime && isEcho && !isContentChecked) {
+                simulateService(buffer, offset);
             }
             if (isEcho ? send(buffer, offset, length) == SendStatus.BACK_PRESSURED : !fanOut(buffer, offset, length)) {
                 return Delivery.RETRY;
             }
             if (isContentChecked && !new MessageContent().isIntact(buffer, offset, length)) {
-                wrongOnes++;
+                corruptCount++;
                 return Delivery.CONSUMED;
             }
             final long sequence = BenchmarkFrame.sequence(buffer, offset);
-            if (sequence < next) {
+            if (sequence < nextSequence) {
                 outOfOrder++;
             } else {
-                next = sequence + 1;
-                arrived++;
+                nextSequence = sequence + 1;
+                received++;
             }
             if (isEcho) {
                 stalls.heartbeat();
-            } else if (isSink && --untilCredit <= 0) {
-                credit();
+            } else if (isSink && --messagesUntilCredit <= 0) {
+                sendCredit();
             }
             return Delivery.CONSUMED;
         }
 
         /**
-         * To every receiver of the phase, in the order in which they joined. Who joins or leaves meanwhile changes nothing for the others.
+         * Sends a message to every receiver of the phase, in join order. Concurrent joins and leaves do not affect the
+         * other receivers.
          *
-         * @return false if one of them did not take it: then it goes on from there when the message is offered again.
+         * @return false if a receiver applied back pressure; the fan-out resumes there when the message is redelivered.
          */
         private boolean fanOut(final DirectBuffer buffer, final int offset, final int length) {
             if (!isFanOut) {
                 return true;
             }
-            final Session[] all = addressed == null ? receivers : addressed;
-            for (; fannedOut < all.length; fannedOut++) {
-                final Session receiver = all[fannedOut];
+            final EchoSession[] all = fanOutSnapshot == null ? receivers : fanOutSnapshot;
+            for (; fanOutIndex < all.length; fanOutIndex++) {
+                final EchoSession receiver = all[fanOutIndex];
                 if (receiver.joinedPhase == runAndPhase
-                        && receiver.sendFromAny(buffer, offset, length) == SendStatus.BACK_PRESSURED) {
-                    addressed = all;
+                        && receiver.sendSynchronized(buffer, offset, length) == SendStatus.BACK_PRESSURED) {
+                    fanOutSnapshot = all;
                     return false;
                 }
             }
-            addressed = null;
-            fannedOut = 0;
+            fanOutSnapshot = null;
+            fanOutIndex = 0;
             return true;
         }
 
-        /** What goes to a receiver may come from the thread of any other connection: one at a time. */
-        private synchronized SendStatus sendFromAny(final DirectBuffer buffer, final int offset, final int length) {
+        /** Serialises sends, because the thread of any connection may fan out to this one. */
+        private synchronized SendStatus sendSynchronized(
+                final DirectBuffer buffer, final int offset, final int length) {
             return send(buffer, offset, length);
         }
 
-        /** From now on messages of others go to it, or do not. */
+        /** Adds this session to the fan-out receivers, or removes it. */
         void join(final boolean isReceiver) {
             final boolean hadJoined = joinedPhase != NOT_JOINED;
             joinedPhase = isReceiver ? runAndPhase : NOT_JOINED;
@@ -298,21 +292,21 @@ public final class EchoHandler implements ConnectionHandler {
             }
         }
 
-        /** Once for each message, though it may be offered again because its answer was not taken. */
-        private void work(final DirectBuffer buffer, final int offset) {
+        /** Simulates the service time once per message, even if back pressure causes a redelivery. */
+        private void simulateService(final DirectBuffer buffer, final int offset) {
             final long sequence = BenchmarkFrame.sequence(buffer, offset);
-            if (sequence != worked) {
-                worked = sequence;
-                serviceTime.work(sequence);
+            if (sequence != lastServedSequence) {
+                lastServedSequence = sequence;
+                serviceTime.spin(sequence);
             }
         }
 
-        Delivery onOther(final DirectBuffer buffer, final int offset, final int length) {
-            if (isObeying && ControlFrame.isControl(buffer, offset, length)) {
+        Delivery onUnexpected(final DirectBuffer buffer, final int offset, final int length) {
+            if (handlesControlFrames && ControlFrame.isControl(buffer, offset, length)) {
                 return onControl(buffer, offset);
             }
             if (messageBytes >= 0) {
-                wrongOnes++;
+                corruptCount++;
             } else if (send(buffer, offset, length) == SendStatus.BACK_PRESSURED) {
                 return Delivery.RETRY;
             } else {
@@ -324,17 +318,18 @@ public final class EchoHandler implements ConnectionHandler {
 
         @CompilerControl(CompilerControl.Mode.DONT_INLINE) // its rare branches must not deoptimise the echo
         private Delivery onControl(final DirectBuffer buffer, final int offset) {
-            final ControlFrame.Kind kind = ControlFrame.kind(buffer, offset);
-            if (kind == ControlFrame.Kind.PROGRESS) {
-                wrongOnes++;
+            final ControlFrameType kind = ControlFrame.type(buffer, offset);
+            if (kind == ControlFrameType.PROGRESS) {
+                corruptCount++;
                 return Delivery.CONSUMED;
             }
-            final int meantRun = ControlFrame.meantRun(buffer, offset);
-            final int meantPhase = ControlFrame.meantPhase(buffer, offset);
-            final boolean isCurrent = messageBytes >= 0 && meantRun == run && meantPhase == phase;
-            // A repeated BEGIN finds the phase begun; counting from 0 again would lose what came between.
-            if (kind == ControlFrame.Kind.BEGIN && !isCurrent) {
-                begin(meantRun, meantPhase, buffer, offset);
+            final int requestedRun = ControlFrame.targetRun(buffer, offset);
+            final int requestedPhase = ControlFrame.targetPhase(buffer, offset);
+            final boolean isCurrent = messageBytes >= 0 && requestedRun == runId && requestedPhase == phase;
+            // Ignore a retransmitted BEGIN: resetting the counters would lose the messages received since the first
+            // one.
+            if (kind == ControlFrameType.BEGIN && !isCurrent) {
+                begin(requestedRun, requestedPhase, buffer, offset);
             }
             publish();
             pauseListener.accept(ControlFrame.isPaused(buffer, offset));
@@ -343,43 +338,46 @@ public final class EchoHandler implements ConnectionHandler {
                     : Delivery.CONSUMED;
         }
 
-        private void begin(final int meantRun, final int meantPhase, final DirectBuffer buffer, final int offset) {
+        private void begin(
+                final int requestedRun, final int requestedPhase, final DirectBuffer buffer, final int offset) {
             publish();
-            run = meantRun;
-            phase = meantPhase;
-            // As the header has it in its first eight bytes, so that one comparison serves both.
-            BenchmarkFrame.writeHeader(answer, 0, run, phase, 0, 0, 0);
-            runAndPhase = BenchmarkFrame.runAndPhase(answer, 0);
+            runId = requestedRun;
+            phase = requestedPhase;
+            // Packs run and phase as in the header's first eight bytes, so that one comparison checks both.
+            BenchmarkFrame.writeHeader(responseBuffer, 0, runId, phase, 0, 0, 0);
+            runAndPhase = BenchmarkFrame.runAndPhase(responseBuffer, 0);
             messageBytes = ControlFrame.messageBytes(buffer, offset);
             final int role = ControlFrame.role(buffer, offset);
             isSink = (role & SINK_BIT) != 0;
             isFanOut = (role & FAN_OUT_BIT) != 0;
             isEcho = !isSink && !isFanOut;
             isContentChecked = (role & CONTENT_BIT) != 0;
-            creditEvery = Math.max(1, ControlFrame.creditEvery(buffer, offset));
-            untilCredit = creditEvery;
-            worked = -1;
-            addressed = null;
-            fannedOut = 0;
+            messagesPerCredit = Math.max(1, ControlFrame.creditInterval(buffer, offset));
+            messagesUntilCredit = messagesPerCredit;
+            lastServedSequence = -1;
+            fanOutSnapshot = null;
+            fanOutIndex = 0;
             join(isFanOut);
-            arrived = 0;
-            next = 0;
-            wrongOnes = 0;
+            received = 0;
+            nextSequence = 0;
+            corruptCount = 0;
             outOfOrder = 0;
-            publishedArrived = 0;
-            publishedWrong = 0;
+            publishedReceived = 0;
+            publishedCorrupt = 0;
         }
 
-        private void credit() {
+        private void sendCredit() {
             publish();
-            // Back-pressured: tried again with the next message, or when the client asks.
-            untilCredit = sendProgress(-1) == SendStatus.BACK_PRESSURED ? 1 : creditEvery;
+            // Under back pressure, retry with the next message or on the client's request.
+            messagesUntilCredit = sendProgress(-1) == SendStatus.BACK_PRESSURED ? 1 : messagesPerCredit;
         }
 
         private SendStatus sendProgress(final long request) {
-            ControlFrame.writeProgress(answer, request, run, phase, arrived, next, wrongOnes, outOfOrder);
-            final SendStatus status =
-                    isFanOut ? sendFromAny(answer, 0, ControlFrame.BYTES) : send(answer, 0, ControlFrame.BYTES);
+            ControlFrame.writeProgress(
+                    responseBuffer, request, runId, phase, received, nextSequence, corruptCount, outOfOrder);
+            final SendStatus status = isFanOut
+                    ? sendSynchronized(responseBuffer, 0, ControlFrame.FRAME_BYTES)
+                    : send(responseBuffer, 0, ControlFrame.FRAME_BYTES);
             if (status == SendStatus.ACCEPTED) {
                 connection.flush();
             }
@@ -390,42 +388,23 @@ public final class EchoHandler implements ConnectionHandler {
             final SendStatus status = connection.send(buffer, offset, length);
             if (isFlushedInCallback) {
                 connection.flush();
-            } else if (!isOwing) {
-                isOwing = true;
-                owing.add(this);
+            } else if (!isFlushPending) {
+                isFlushPending = true;
+                pendingFlush.add(this);
                 dropClosed();
             }
             return status;
         }
 
         void publish() {
-            final long newMessages = arrived - publishedArrived;
+            final long newMessages = received - publishedReceived;
             if (newMessages > 0) {
                 messages.add(newMessages);
                 bytes.add(newMessages * messageBytes);
             }
-            wrong.add(wrongOnes - publishedWrong);
-            publishedArrived = arrived;
-            publishedWrong = wrongOnes;
+            corrupt.add(corruptCount - publishedCorrupt);
+            publishedReceived = received;
+            publishedCorrupt = corruptCount;
         }
-    }
-
-    /**
-     * What a {@link EchoHandler} has seen since it was made, over all connections.
-     *
-     * @param messages how many messages have arrived, control frames not among them.
-     * @param bytes their bytes.
-     * @param wrong how many had a wrong length, phase or content.
-     */
-    public record EchoCounts(long messages, long bytes, long wrong) {}
-
-    /** What the far end does with the messages of a phase. */
-    public enum Role {
-        /** Sends each message back. */
-        ECHO,
-        /** Counts the messages and acknowledges them by cumulative credit. */
-        SINK,
-        /** Sends each message to every connection whose phase has the same run and number and this role, the one it came on among them. */
-        FAN_OUT
     }
 }

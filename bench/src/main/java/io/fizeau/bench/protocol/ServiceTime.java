@@ -6,32 +6,34 @@ import io.fizeau.core.settings.Option;
 import java.time.Duration;
 
 /**
- * How long the far end works on each message before it answers: nothing, as a rule; or a known distribution, so that what is
- * measured can be held against what queueing theory says. The work is done on the delivering thread, one message after the other.
+ * The simulated service time of the server per message, for comparing measurements with queueing models. The delivering
+ * thread spins for that time, so messages are served one at a time. Immutable.
  *
- * <table>
- * <caption>Text forms</caption>
- * <tr><td>{@code none}</td><td>answers at once</td></tr>
- * <tr><td>{@code constant:1ms}</td><td>the same for each</td></tr>
- * <tr><td>{@code exponential:1ms}</td><td>exponential with this mean, the same for the same sequence</td></tr>
- * <tr><td>{@code bimodal:1ms/10ms}</td><td>the longer time for one in ten, at random but the same for the same sequence</td></tr>
- * <tr><td>{@code stall:200ms/1200ms}</td><td>answers at once, but not at all in the last 200 ms of every 1200</td></tr>
- * </table>
+ * <ul> <li>{@code none}: responds immediately.
+ *   <li>{@code constant:1ms}: a fixed time.
+ *   <li>{@code exponential:1ms}: exponentially distributed with this mean.
+ *   <li>{@code bimodal:1ms/10ms}: the second time for a random 10% of the messages.
+ *   <li>{@code stall:200ms/1200ms}: responds immediately, except during the last 200 ms of every 1200 ms. </ul>
  *
- * <p>Immutable and thread-safe.
+ * <p>Random times are deterministic per sequence number.
  */
 public final class ServiceTime {
-    /** Answers at once. */
-    public static final ServiceTime NONE = new ServiceTime(Kind.NONE, 0, 0);
+    /** No service time. */
+    public static final ServiceTime NONE = new ServiceTime(Distribution.NONE, 0, 0);
 
-    private static final String KNOWN = "none, constant:1ms, exponential:1ms, bimodal:1ms/10ms, stall:200ms/1200ms";
+    private static final String KNOWN_FORMS =
+            "none, constant:1ms, exponential:1ms, bimodal:1ms/10ms, stall:200ms/1200ms";
     private static final Option<Duration> TIME = Option.duration(
-            "service", Duration.ofMillis(1), Duration.ofNanos(1), Duration.ofSeconds(10), "a time in a service time");
+            "service",
+            Duration.ofMillis(1),
+            Duration.ofNanos(1),
+            Duration.ofSeconds(10),
+            "a duration within a service time");
 
-    /** Of a bimodal distribution, the share of the longer time. */
-    private static final int ONE_IN = 10;
+    /** In a bimodal distribution, one in this many messages takes the second time. */
+    private static final int BIMODAL_ONE_IN = 10;
 
-    private enum Kind {
+    private enum Distribution {
         NONE,
         CONSTANT,
         EXPONENTIAL,
@@ -39,22 +41,22 @@ public final class ServiceTime {
         STALL
     }
 
-    private final Kind kind;
+    private final Distribution distribution;
     private final long timeNs;
-    private final long periodNs; // of a bimodal distribution, the longer time
+    private final long periodNs; // for a bimodal distribution, the second time
     private final long startNs = System.nanoTime();
 
-    private ServiceTime(final Kind kind, final long timeNs, final long periodNs) {
-        this.kind = kind;
+    private ServiceTime(final Distribution distribution, final long timeNs, final long periodNs) {
+        this.distribution = distribution;
         this.timeNs = timeNs;
         this.periodNs = periodNs;
     }
 
     /**
-     * Reads a text form.
+     * Parses a service time.
      *
-     * @param text one of the forms above; times take ns, us, ms or s, up to 10 s.
-     * @throws TransportException if it is none of them; the message lists them.
+     * @param text one of the forms in the class description; durations use ns, us, ms or s, up to 10 s.
+     * @throws TransportException if the text is invalid.
      */
     public static ServiceTime parse(final String text) {
         if (text.equals("none")) {
@@ -63,76 +65,64 @@ public final class ServiceTime {
         final int colon = text.indexOf(':');
         final String times = text.substring(colon + 1);
         return switch (colon < 0 ? "" : text.substring(0, colon)) {
-            case "constant" -> new ServiceTime(Kind.CONSTANT, timeNs(times), 0);
-            case "exponential" -> new ServiceTime(Kind.EXPONENTIAL, timeNs(times), 0);
-            case "bimodal" -> ofTwo(Kind.BIMODAL, text, times);
-            case "stall" -> ofTwo(Kind.STALL, text, times);
+            case "constant" -> new ServiceTime(Distribution.CONSTANT, timeNs(times), 0);
+            case "exponential" -> new ServiceTime(Distribution.EXPONENTIAL, timeNs(times), 0);
+            case "bimodal" -> parsePair(Distribution.BIMODAL, text, times);
+            case "stall" -> parsePair(Distribution.STALL, text, times);
             default -> throw unknown(text);
         };
     }
 
-    /**
-     * Whether there is any work to do.
-     *
-     * @return false for {@link #NONE}.
-     */
-    public boolean isSome() {
-        return kind != Kind.NONE;
+    /** Returns false for {@link #NONE}, and true otherwise. */
+    public boolean isEnabled() {
+        return distribution != Distribution.NONE;
     }
 
-    /**
-     * How long a message is worked on; 0 for a stall, which depends on the time.
-     *
-     * @return nanoseconds.
-     */
-    public long ofMessageNs(final long sequence) {
-        return switch (kind) {
+    /** Returns the service time of a message; 0 for a stall, which depends on the clock instead. */
+    public long serviceTimeNs(final long sequence) {
+        return switch (distribution) {
             case NONE, STALL -> 0;
             case CONSTANT -> timeNs;
-            case BIMODAL -> Math.floorMod(SplitMix64.mix(sequence), ONE_IN) == 0 ? periodNs : timeNs;
+            case BIMODAL -> Math.floorMod(SplitMix64.mix(sequence), BIMODAL_ONE_IN) == 0 ? periodNs : timeNs;
             case EXPONENTIAL -> (long) SplitMix64.exponential(SplitMix64.mix(sequence), (double) timeNs);
         };
     }
 
-    /** {@return the mean of {@link #ofMessageNs}} */
+    /** Returns the mean of {@link #serviceTimeNs}. */
     public double meanNs() {
-        return switch (kind) {
+        return switch (distribution) {
             case NONE, STALL -> 0;
             case CONSTANT, EXPONENTIAL -> timeNs;
-            case BIMODAL -> timeNs + (double) (periodNs - timeNs) / ONE_IN;
+            case BIMODAL -> timeNs + (double) (periodNs - timeNs) / BIMODAL_ONE_IN;
         };
     }
 
-    /**
-     * Works on a message: holds the calling thread and its processor.
-     *
-     * @param sequence the message.
-     */
-    void work(final long sequence) {
+    /** Busy-spins for the service time of a message. */
+    void spin(final long sequence) {
         final long nowNs = System.nanoTime();
         final long untilNs;
-        if (kind == Kind.STALL) {
+        if (distribution == Distribution.STALL) {
             final long inPeriodNs = (nowNs - startNs) % periodNs;
             untilNs = inPeriodNs < periodNs - timeNs ? nowNs : nowNs + periodNs - inPeriodNs;
         } else {
-            untilNs = nowNs + ofMessageNs(sequence);
+            untilNs = nowNs + serviceTimeNs(sequence);
         }
         while (System.nanoTime() - untilNs < 0) {
             Thread.onSpinWait();
         }
     }
 
-    private static ServiceTime ofTwo(final Kind kind, final String text, final String times) {
+    private static ServiceTime parsePair(final Distribution distribution, final String text, final String times) {
         final int slash = times.indexOf('/');
         if (slash < 0) {
             throw unknown(text);
         }
         final long firstNs = timeNs(times.substring(0, slash));
         final long secondNs = timeNs(times.substring(slash + 1));
-        if (kind == Kind.STALL && firstNs >= secondNs) {
+        if (distribution == Distribution.STALL && firstNs >= secondNs) {
             throw TransportException.badRequest("service=" + text + ": a stall must be shorter than its period");
         }
-        return new ServiceTime(kind, firstNs, secondNs);
+        return new ServiceTime(distribution, firstNs, secondNs);
     }
 
     private static long timeNs(final String text) {
@@ -140,6 +130,6 @@ public final class ServiceTime {
     }
 
     private static TransportException unknown(final String text) {
-        return TransportException.badRequest("service=" + text + " is unknown: the known ones are " + KNOWN);
+        return TransportException.badRequest("service=" + text + " is unknown: the known ones are " + KNOWN_FORMS);
     }
 }

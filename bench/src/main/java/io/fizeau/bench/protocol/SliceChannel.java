@@ -7,8 +7,8 @@ import java.nio.channels.SocketChannel;
 import org.agrona.CloseHelper;
 
 /**
- * The connection over which the coordinator schedules the slices of a fork. The fork sends {@link Ready} and blocks; the
- * coordinator responds with a {@link Turn}. Times are {@link System#nanoTime()} values, which the processes of a host
+ * The connection over which the coordinator schedules the slices of a fork. The fork sends {@link SliceReady} and blocks; the
+ * coordinator responds with a {@link SliceTurn}. Times are {@link System#nanoTime()} values, which the processes of a host
  * share. Not thread-safe.
  */
 public final class SliceChannel implements AutoCloseable {
@@ -17,50 +17,30 @@ public final class SliceChannel implements AutoCloseable {
     private final SocketChannel channel;
     private final ByteBuffer frame = ByteBuffer.allocateDirect(READY_BYTES);
 
-    /**
-     * A fork's notice that it has no messages in flight and may be stopped. It describes the fork's last slice.
-     *
-     * @param iteration the number of JMH iterations that the fork has begun, including the warm-up.
-     * @param slice the number of measured slices that have ended.
-     * @param leadInNs when the slice's unrecorded traffic started.
-     * @param startNs when its measurement started.
-     * @param endNs when its measurement ended.
-     * @param medianNs its median latency; 0 if it has none.
-     */
-    public record Ready(long iteration, long slice, long leadInNs, long startNs, long endNs, long medianNs) {}
-
-    /** The permission to run until the next {@link Ready}. */
-    public enum Turn {
-        /** The fork runs its next slice, or writes its results after the last one. */
-        PROCEED,
-        /** The fork only serves its transport's timers. */
-        KEEP_ALIVE
-    }
-
     /** Takes ownership of a connected socket. */
     public SliceChannel(final SocketChannel channel) {
         this.channel = channel;
     }
 
     /** Sends a fork's notice, and blocks until its next turn. Throws an {@link IOException} if the coordinator has exited. */
-    public Turn awaitTurn(final Ready ready) throws IOException {
-        frame.clear().putLong(ready.iteration).putLong(ready.slice).putLong(ready.leadInNs);
-        frame.putLong(ready.startNs).putLong(ready.endNs).putLong(ready.medianNs);
+    public SliceTurn awaitTurn(final SliceReady ready) throws IOException {
+        frame.clear().putLong(ready.iteration()).putLong(ready.slice()).putLong(ready.leadInNs());
+        frame.putLong(ready.startNs()).putLong(ready.endNs()).putLong(ready.medianNs());
         write();
         read(1);
-        return frame.get() == 0 ? Turn.PROCEED : Turn.KEEP_ALIVE;
+        return frame.get() == 0 ? SliceTurn.PROCEED : SliceTurn.KEEP_ALIVE;
     }
 
     /** Sends a turn to the fork. */
-    public void grant(final Turn turn) throws IOException {
-        frame.clear().put((byte) (turn == Turn.PROCEED ? 0 : 1));
+    public void grant(final SliceTurn turn) throws IOException {
+        frame.clear().put((byte) (turn == SliceTurn.PROCEED ? 0 : 1));
         write();
     }
 
     /** Blocks until the fork's next notice. Throws an {@link IOException} if the fork has closed the connection. */
-    public Ready awaitReady() throws IOException {
+    public SliceReady awaitReady() throws IOException {
         read(READY_BYTES);
-        return new Ready(
+        return new SliceReady(
                 frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong());
     }
 

@@ -3,36 +3,39 @@ package io.fizeau.bench.server;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** How long nobody has been there: at first for ever, and a second after somebody was. Used by one thread. */
+/** Detects that a server has had no clients for one second. The initial state is expired. Not thread-safe. */
 final class IdleDetector {
-    private static final long LONG_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LongSupplier clock;
-    private boolean isLong = true;
-    private boolean isOn = true;
-    private long sinceNs;
+    private boolean hasExpired = true;
+    private boolean isTiming = true;
+    private long idleSinceNs;
 
     IdleDetector(final LongSupplier clock) {
         this.clock = clock;
     }
 
-    /** Somebody is there, or has just come. Reads no clock. */
-    void end() {
-        isOn = false;
-        isLong = false;
+    /** Records client activity. Does not read the clock. */
+    void reset() {
+        isTiming = false;
+        hasExpired = false;
     }
 
-    /** Whether nobody has been there for a second; asked again and again as long as nothing happens. */
-    boolean isLong() {
-        if (isLong) {
+    /**
+     * Returns whether the idle timeout has expired. Must be called repeatedly while idle: the first call starts the
+     * timer.
+     */
+    boolean hasExpired() {
+        if (hasExpired) {
             return true;
         }
         final long nowNs = clock.getAsLong();
-        if (!isOn) {
-            isOn = true;
-            sinceNs = nowNs;
+        if (!isTiming) {
+            isTiming = true;
+            idleSinceNs = nowNs;
         }
-        isLong = nowNs - sinceNs >= LONG_NS;
-        return isLong;
+        hasExpired = nowNs - idleSinceNs >= IDLE_TIMEOUT_NS;
+        return hasExpired;
     }
 }

@@ -1,11 +1,12 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
-import io.fizeau.bench.server.ServerStatistics.PollCounter;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The CPU time, allocation and polls of a server's threads, without those between time slices. Thread-safe. */
+/**
+ * The CPU time, allocation and poll counts of a server's threads, excluding pauses between time slices. Thread-safe.
+ */
 final class ServerCosts {
     private final PinnedThreads threads;
     private final Set<PollCounter> pollCounters = new HashSet<>();
@@ -29,46 +30,46 @@ final class ServerCosts {
         return counter;
     }
 
-    /** Keeps the counts of a thread that ends. */
+    /** Retains the counts of a terminating thread. */
     synchronized void retire(final PollCounter counter) {
         pollCounters.remove(counter);
-        retired.add(counter.polls(), counter.useful());
+        retired.add(counter.polls(), counter.usefulPolls());
     }
 
     boolean isPaused() {
         return isPaused;
     }
 
-    /** Stops or resumes counting. What this call allocates on a serving thread falls into the pause. */
-    synchronized void setPaused(final boolean pauses) {
-        if (pauses && !isPaused) {
+    /** Pauses or resumes counting. Allocations made by this call on a serving thread are not counted. */
+    synchronized void setPaused(final boolean shouldPause) {
+        if (shouldPause && !isPaused) {
             allocatedBytes += threads.allocatedBytes();
             addReadings(1);
-        } else if (!pauses && isPaused) {
+        } else if (!shouldPause && isPaused) {
             addReadings(-1);
             allocatedBytes -= threads.allocatedBytes();
         }
-        isPaused = pauses;
+        isPaused = shouldPause;
     }
 
     private void addReadings(final int sign) {
         cpuNs += sign * threads.cpuNs();
         polls += sign * retired.polls();
-        usefulPolls += sign * retired.useful();
+        usefulPolls += sign * retired.usefulPolls();
         for (final PollCounter counter : pollCounters) {
             polls += sign * counter.polls();
-            usefulPolls += sign * counter.useful();
+            usefulPolls += sign * counter.usefulPolls();
         }
     }
 
     /** Returns the totals, together with the given message counters. */
     synchronized ServerStatistics statistics(
-            final long messages, final long bytes, final long wrong, final long errors) {
+            final long messages, final long bytes, final long invalid, final long errors) {
         final int sign = isPaused ? 0 : 1;
         return new ServerStatistics(
                 messages,
                 bytes,
-                wrong,
+                invalid,
                 errors,
                 cpuNs + sign * threads.cpuNs(),
                 allocatedBytes + sign * threads.allocatedBytes(),
@@ -80,9 +81,9 @@ final class ServerCosts {
                                                 .sum()),
                 usefulPolls
                         + sign
-                                * (retired.useful()
+                                * (retired.usefulPolls()
                                         + pollCounters.stream()
-                                                .mapToLong(PollCounter::useful)
+                                                .mapToLong(PollCounter::usefulPolls)
                                                 .sum()));
     }
 }

@@ -7,8 +7,8 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Idle;
-import io.fizeau.transports.link.Lifeline;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.transports.link.HeartbeatInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -19,17 +19,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The main class of the server process that a benchmark starts. It serves until its standard input ends, which is when the parent
- * closes it or dies in whatever way, or until it is told to end by a signal.
+ * The main class of the server process that a benchmark starts. It serves until it receives a signal or EOF on standard
+ * input, which occurs when the parent closes the pipe or dies.
  */
 public final class ServerMain {
-    private static final int BAD_REQUEST = 2;
+    private static final int EXIT_BAD_REQUEST = 2;
 
-    /** Made when a server runs: whoever only needs the arguments has no such thread. */
-    private static final class OfProcess {
+    /** Lazy holder, so that callers that only format arguments do not start the watchdog thread. */
+    private static final class WatchdogHolder {
         private static final Watchdog WATCHDOG = new Watchdog(TimeUnit.SECONDS.toMillis(3));
 
-        private OfProcess() {}
+        private WatchdogHolder() {}
     }
 
     private ServerMain() {}
@@ -37,111 +37,107 @@ public final class ServerMain {
     /**
      * Serves one transport.
      *
-     * @param args the spec string, the address to bind ({@code auto} for a free one on this host), the serving thread's
-     *     processor or {@code none}, the allowed processors, the waiting, the service time, then any CPUs for driver threads.
+     * @param args the spec, the bind address ({@code auto} for a free local one), the serving thread's CPU or
+     *     {@code none}, the allowed CPUs, the idle mode, the service time, then any CPUs for driver threads.
      */
     public static void main(final String[] args) {
         run(() -> {
             // This resets the inherited CPU affinity, from which transports may derive defaults when they are loaded.
-            final ServerSettings settings = settings(args[2], args[3], args[4], args[5]);
-            final List<Integer> spare =
+            final ServerSettings serverSettings = parseSettings(args[2], args[3], args[4], args[5]);
+            final List<Integer> spareCpus =
                     Stream.of(args).skip(6).map(Integer::valueOf).toList();
             final ConfiguredTransport transport = Transports.installed().resolve(args[0]);
-            final Address bind =
+            final Address bindAddress =
                     args[1].equals(CpuPlacement.AUTO) ? transport.loopbackAddress() : Address.parse(args[1]);
             return new ServerThread(
                     transport,
-                    bind,
-                    spare.isEmpty() ? settings : settings.withSpareCpus(spare),
+                    bindAddress,
+                    spareCpus.isEmpty() ? serverSettings : serverSettings.withSpareCpus(spareCpus),
                     error -> {},
                     ServerMain::fail);
         });
     }
 
     /**
-     * Runs a server as a child does: tells the parent where it listens, answers it, and ends the process when the parent is gone.
-     * Does not return.
+     * Runs a server as a child process: reports its address, responds to control commands, and exits when the parent
+     * does. Never returns.
      */
-    public static void run(final Supplier<Server> start) {
-        final PrintStream line = System.out;
-        final Watchdog watchdog = OfProcess.WATCHDOG;
-        // Whatever a transport prints must not be taken for an answer.
+    public static void run(final Supplier<BenchmarkServer> serverFactory) {
+        final PrintStream controlOut = System.out;
+        final Watchdog watchdog = WatchdogHolder.WATCHDOG;
+        // Keep transport output out of the control channel.
         System.setOut(System.err);
         try {
-            final Server server = start.get();
+            final BenchmarkServer server = serverFactory.get();
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
                             () -> {
-                                watchdog.begin();
+                                watchdog.arm();
                                 server.close();
                             },
                             "fizeau-stop"));
-            ControlLine.serve(server, Lifeline.ofThisProcess(), line);
+            ServerControlProtocol.serve(server, HeartbeatInputStream.standardInput(), controlOut);
         } catch (final TransportException e) {
-            ControlLine.fail(line, String.valueOf(e.getMessage()));
-            System.exit(BAD_REQUEST);
+            ServerControlProtocol.reportFailure(controlOut, String.valueOf(e.getMessage()));
+            System.exit(EXIT_BAD_REQUEST);
         } catch (final IOException e) {
-            // The line is broken, so the parent is gone.
-            System.err.println("the line to the benchmark broke: " + e.getMessage());
+            // The parent has exited.
+            System.err.println("the control channel to the benchmark failed: " + e.getMessage());
         }
-        watchdog.begin();
+        watchdog.arm();
         System.exit(0);
     }
 
-    static List<String> arguments(final String spec, final String bind, final ServerSettings settings) {
-        final List<String> arguments = new ArrayList<>(List.of(spec, bind));
-        arguments.addAll(arguments(settings));
-        settings.spareCpus().forEach(cpu -> arguments.add(cpu.toString()));
+    static List<String> arguments(final String spec, final String bindAddress, final ServerSettings serverSettings) {
+        final List<String> arguments = new ArrayList<>(List.of(spec, bindAddress));
+        arguments.addAll(arguments(serverSettings));
+        serverSettings.spareCpus().forEach(cpu -> arguments.add(cpu.toString()));
         return arguments;
     }
 
-    /**
-     * How to run, for a command line.
-     *
-     * @return the arguments of {@link #settings}.
-     */
-    public static List<String> arguments(final ServerSettings settings) {
+    /** Formats the settings as the command-line arguments that {@link #parseSettings} parses. */
+    public static List<String> arguments(final ServerSettings serverSettings) {
         return List.of(
-                CpuPlacement.text(settings.cpu()),
-                settings.allowed().toString(),
-                settings.idle().name(),
-                settings.service());
+                CpuPlacement.text(serverSettings.cpu()),
+                serverSettings.allowedCpus().toString(),
+                serverSettings.idle().name(),
+                serverSettings.serviceTime());
     }
 
     /**
-     * How to run, from a command line. Undoes for the calling thread, and so for all that it starts, the pinning that this process
-     * inherited.
+     * Parses settings from command-line arguments. Resets the inherited CPU affinity of the calling thread, and thus of
+     * all threads that it starts.
      *
      * @param cpu the serving thread's CPU or {@code none}; on a remote host also {@code auto}.
-     * @param allowedText the allowed processors; empty if the client, which is on another host, cannot know them.
-     * @param idle the waiting.
-     * @param service the service time.
+     * @param allowedCpuList the allowed CPUs; empty if the client runs on another host and cannot know them.
+     * @param idle the idle mode.
+     * @param serviceTime the service time.
      */
-    public static ServerSettings settings(
-            final String cpu, final String allowedText, final String idle, final String service) {
-        if (allowedText.isEmpty()) {
-            final CpuSet here = CpuAffinity.allowed();
-            final Idle preferred = Idle.valueOf(idle) == Idle.SPIN ? Idle.SPIN : Idle.YIELD;
-            final CpuPlacement own = CpuPlacement.choose(CpuPlacement.NONE, cpu, here);
-            return ServerSettings.measuring(own.server(), here, preferred)
-                    .working(service)
-                    .withSpareCpus(own.serverSpare(here));
+    public static ServerSettings parseSettings(
+            final String cpu, final String allowedCpuList, final String idle, final String serviceTime) {
+        if (allowedCpuList.isEmpty()) {
+            final CpuSet localCpus = CpuAffinity.allowed();
+            final IdleMode preferred = IdleMode.valueOf(idle) == IdleMode.SPIN ? IdleMode.SPIN : IdleMode.YIELD;
+            final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, localCpus);
+            return ServerSettings.forMeasurement(placement.server(), localCpus, preferred)
+                    .withServiceTime(serviceTime)
+                    .withSpareCpus(placement.serverSpareCpus(localCpus));
         }
-        final CpuSet allowed = CpuSet.parse(allowedText);
-        // The process was started by a thread that may have been pinned: what starts from here on is not.
-        final String trouble = CpuAffinity.set(allowed);
-        if (!trouble.isEmpty()) {
-            System.err.println("the server's threads run where they may: " + trouble);
+        final CpuSet allowed = CpuSet.parse(allowedCpuList);
+        // The thread that started this process may have been pinned. New threads must not inherit its affinity.
+        final String error = CpuAffinity.set(allowed);
+        if (!error.isEmpty()) {
+            System.err.println("cannot set the CPU affinity of the server's threads: " + error);
         }
         final OptionalInt pinned =
                 cpu.equals(CpuPlacement.NONE) ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(cpu));
-        return new ServerSettings(pinned, allowed, Idle.valueOf(idle), service);
+        return new ServerSettings(pinned, allowed, IdleMode.valueOf(idle), serviceTime);
     }
 
-    /** The parent reads the reason. */
-    private static void fail(final String why) {
-        System.err.println("the server cannot go on: " + why);
-        OfProcess.WATCHDOG.begin();
-        new Thread(() -> System.exit(Watchdog.STATUS), "fizeau-exit").start();
+    /** Prints the reason to standard error, which the parent reads, and exits. */
+    private static void fail(final String reason) {
+        System.err.println("fatal server error: " + reason);
+        WatchdogHolder.WATCHDOG.arm();
+        new Thread(() -> System.exit(Watchdog.EXIT_STATUS), "fizeau-exit").start();
     }
 }

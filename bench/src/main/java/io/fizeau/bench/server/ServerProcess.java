@@ -1,16 +1,16 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.stall.StallLog;
-import io.fizeau.bench.server.ControlLine.JsonLine;
-import io.fizeau.bench.server.ServerSettings.TraceFolder;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.ProcessMemory;
 import io.fizeau.transports.datagram.trace.Trace;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
+import io.fizeau.transports.link.LaunchRole;
 import io.fizeau.transports.link.LinkClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,34 +38,36 @@ import org.jspecify.annotations.Nullable;
  * A server in its own JVM, on this host or on another host of the run. It has the JDK, class path, plug-ins and options
  * of this JVM (see {@link JvmCommand}). It exits when its standard input closes, so it cannot outlive this process.
  */
-public final class ServerProcess implements Server {
-    private static final long START_MS = TimeUnit.SECONDS.toMillis(30);
-    private static final long ANSWER_MS = TimeUnit.SECONDS.toMillis(5);
-    private static final long STOP_MS = TimeUnit.SECONDS.toMillis(5);
-    private static final long POLL_MS = 500;
-    /** Until a process that was killed, and whose sockets are closed, is known to have ended: on a busy machine that takes its time. */
-    private static final long DIAGNOSIS_MS = 2_000;
+public final class ServerProcess implements BenchmarkServer {
+    private static final long START_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
+    private static final long RESPONSE_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long POLL_INTERVAL_MS = 500;
+    /**
+     * Max wait for the exit status of a killed process. On a busy host, it arrives well after the sockets have closed.
+     */
+    private static final long EXIT_DETECTION_TIMEOUT_MS = 2_000;
 
-    private static final int KEPT_LINES = 20;
+    private static final int MAX_ERROR_LINES = 20;
 
     private final Process process;
     private final Writer commands;
-    private final LinkedBlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final Map<String, String> notes = new ConcurrentSkipListMap<>();
     private final Deque<String> lastErrors = new ArrayDeque<>();
     private final Address address;
 
-    private final boolean isHere;
+    private final boolean isLocal;
 
     private ServerProcess(final Process process, final Optional<LinkClient> network) {
         this.process = process;
-        this.isHere = network.isEmpty();
+        this.isLocal = network.isEmpty();
         this.commands = process.outputWriter(StandardCharsets.UTF_8);
-        read("server-out", process.getInputStream(), this::onLine);
-        read("server-err", process.getErrorStream(), this::onErrorLine);
+        startReader("server-out", process.getInputStream(), this::onLine);
+        startReader("server-err", process.getErrorStream(), this::onErrorLine);
         try {
             final Address reported = awaitAddress();
-            this.address = network.map(link -> link.reach(reported)).orElse(reported);
+            this.address = network.map(link -> link.routeTo(reported)).orElse(reported);
         } catch (final RuntimeException e) {
             close();
             throw e;
@@ -75,14 +77,12 @@ public final class ServerProcess implements Server {
     /**
      * Starts a server on this host.
      *
-     * @param spec the transport's spec string.
-     * @param bind where to listen, or {@code auto} for a free address on this host.
-     * @param settings how to run.
+     * @param bindAddress the bind address, or {@code auto} for a free local one.
      * @return the server, which the caller closes.
-     * @throws TransportException if it does not come up; the message is the server's own, where it had one.
+     * @throws TransportException if it fails to start; carries the server's error message, if any.
      */
-    public static ServerProcess start(final String spec, final String bind, final ServerSettings settings) {
-        return start(ServerMain.class, ServerMain.arguments(spec, bind, settings));
+    public static ServerProcess start(final String spec, final String bindAddress, final ServerSettings settings) {
+        return start(ServerMain.class, ServerMain.arguments(spec, bindAddress, settings));
     }
 
     /**
@@ -94,17 +94,16 @@ public final class ServerProcess implements Server {
      */
     public static ServerProcess startRemote(
             final LinkClient network, final String spec, final String cpu, final ServerSettings settings) {
-        final List<String> parameters = List.of(settings.idle().name(), settings.service(), cpu);
+        final List<String> parameters = List.of(settings.idle().name(), settings.serviceTime(), cpu);
         return new ServerProcess(
-                network.start(new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters)), Optional.of(network));
+                network.start(new LaunchRequest(LaunchRole.SERVER, 1, spec, parameters)), Optional.of(network));
     }
 
     /**
-     * Starts, on this host, a main class that ends up in {@link ServerMain#run}.
+     * Starts a local process whose main class calls {@link ServerMain#run}.
      *
-     * @param args its arguments.
      * @return the server, which the caller closes.
-     * @throws TransportException if it does not come up.
+     * @throws TransportException if it fails to start.
      */
     public static ServerProcess start(final Class<?> main, final List<String> args) {
         final List<String> command = JvmCommand.current().commandLine(main, args);
@@ -112,7 +111,7 @@ public final class ServerProcess implements Server {
             return new ServerProcess(new ProcessBuilder(command).start(), Optional.empty());
         } catch (final IOException e) {
             throw new TransportException(
-                    TransportException.NextStep.FAIL_RUN, "the server process cannot be started: " + e.getMessage(), e);
+                    NextStep.FAIL_RUN, "the server process cannot be started: " + e.getMessage(), e);
         }
     }
 
@@ -121,89 +120,93 @@ public final class ServerProcess implements Server {
         return address;
     }
 
-    /** The process, for tests that end it. */
+    /** Returns the process handle, for tests that kill the server. */
     public ProcessHandle handle() {
         return process.toHandle();
     }
 
     @Override
     public OptionalLong pid() {
-        return isHere ? OptionalLong.of(process.pid()) : OptionalLong.empty();
+        return isLocal ? OptionalLong.of(process.pid()) : OptionalLong.empty();
     }
 
     @Override
     public synchronized Optional<ServerStatistics> statistics() {
-        return ask(ControlLine.STATS).map(ServerStatistics::parse);
+        return request(ServerControlProtocol.STATS).map(ServerStatistics::parse);
     }
 
     @Override
-    public synchronized void beginNoise() {
-        // Waits for the answer, so that the reading is over before anything is timed.
-        ask(ControlLine.NOISE_BEGIN);
+    public synchronized void startNoiseMeasurement() {
+        // Waits for the response, so that the initial sample is taken before timing starts.
+        request(ServerControlProtocol.NOISE_BEGIN);
     }
 
     @Override
-    public synchronized String endNoise() {
-        return ask(ControlLine.NOISE_END).orElse("unavailable: the server process gave no answer");
+    public synchronized String stopNoiseMeasurement() {
+        return request(ServerControlProtocol.NOISE_END).orElse("unavailable: the server process did not respond");
     }
 
     @Override
     public synchronized Map<String, String> manifest() {
-        return ask(ControlLine.MANIFEST)
+        return request(ServerControlProtocol.MANIFEST)
                 .map(JsonLine::parse)
-                .orElse(Map.of("server", "unavailable: the server process gave no answer"));
+                .orElse(Map.of("server", "unavailable: the server process did not respond"));
     }
 
     @Override
     public synchronized void setWarmingUp(final boolean isWarmingUp) {
-        ask(isWarmingUp ? ControlLine.BEGIN_WARM_UP : ControlLine.END_WARM_UP);
+        request(isWarmingUp ? ServerControlProtocol.BEGIN_WARM_UP : ServerControlProtocol.END_WARM_UP);
     }
 
     @Override
     public synchronized Optional<StallLog> drainStalls() {
-        return ask(ControlLine.STALLS).filter(line -> !line.isEmpty()).map(StallLog::decode);
+        return request(ServerControlProtocol.STALLS)
+                .filter(line -> !line.isEmpty())
+                .map(StallLog::decode);
     }
 
     @Override
     public synchronized Map<String, Long> datagramCounters() {
-        return ask(ControlLine.COUNTERS).map(ControlLine::parseCounters).orElse(Map.of());
+        return request(ServerControlProtocol.COUNTERS)
+                .map(ServerControlProtocol::parseCounters)
+                .orElse(Map.of());
     }
 
     @Override
     public synchronized List<Trace> traces() {
         final List<Trace> traces = new ArrayList<>();
         // A remote server must not name a local directory to read and delete.
-        final String directory = isHere ? ask(ControlLine.TRACES).orElse("") : "";
+        final String directory = isLocal ? request(ServerControlProtocol.TRACES).orElse("") : "";
         if (!directory.isEmpty()) {
-            TraceFolder.take(Path.of(directory), traces::add);
+            TraceTransfer.readAndDelete(Path.of(directory), traces::add);
         }
         return traces;
     }
 
     @Override
     public synchronized Optional<ProcessMemory> memory() {
-        return ask(ControlLine.MEMORY).flatMap(ControlLine::parseMemory);
+        return request(ServerControlProtocol.MEMORY).flatMap(ServerControlProtocol::parseMemory);
     }
 
-    /** Asks; what the answer says after the question, or empty if there is none. */
-    private Optional<String> ask(final String question) {
-        answers.clear();
+    /** Sends a command and returns the payload of its response, or empty if there is no response. */
+    private Optional<String> request(final String command) {
+        responses.clear();
         try {
-            commands.write(question + '\n');
+            commands.write(command + '\n');
             commands.flush();
         } catch (final IOException e) {
-            // It is gone: whoever waits for its answers learns it from isAlive.
+            // The process has exited. Callers detect this through isAlive().
             return Optional.empty();
         }
-        final String answer = nextAnswer(ANSWER_MS);
-        return answer != null && answer.startsWith(question + ' ')
-                ? Optional.of(answer.substring(question.length() + 1))
+        final String response = pollResponse(RESPONSE_TIMEOUT_MS);
+        return response != null && response.startsWith(command + ' ')
+                ? Optional.of(response.substring(command.length() + 1))
                 : Optional.empty();
     }
 
     @Override
     public synchronized Map<String, String> currentNotes() {
-        return ask(ControlLine.NOTES).map(JsonLine::parse).orElseGet(this::notes);
+        return request(ServerControlProtocol.NOTES).map(JsonLine::parse).orElseGet(this::notes);
     }
 
     @Override
@@ -219,9 +222,9 @@ public final class ServerProcess implements Server {
     @Override
     public String diagnosis() {
         try {
-            if (!process.waitFor(DIAGNOSIS_MS, TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(EXIT_DETECTION_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 final String error = lastError();
-                return error.isEmpty() ? "" : "the server process says: " + error;
+                return error.isEmpty() ? "" : "the server process reported: " + error;
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -237,11 +240,11 @@ public final class ServerProcess implements Server {
         try {
             commands.close();
         } catch (final IOException e) {
-            // It reads no more; what matters is that it ends, below.
+            // The pipe is broken, so EOF cannot stop the process.
             process.destroy();
         }
         try {
-            if (!process.waitFor(STOP_MS, TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
             }
         } catch (final InterruptedException e) {
@@ -251,57 +254,57 @@ public final class ServerProcess implements Server {
     }
 
     private Address awaitAddress() {
-        Address listening = null;
+        Address listenAddress = null;
         final long startNs = System.nanoTime();
         while (true) {
-            final long leftMs = START_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-            final String answer = nextAnswer(Math.min(leftMs, POLL_MS));
-            if (answer == null) {
-                if (leftMs <= 0 || (!process.isAlive() && answers.isEmpty())) {
+            final long remainingMs = START_TIMEOUT_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            final String response = pollResponse(Math.min(remainingMs, POLL_INTERVAL_MS));
+            if (response == null) {
+                if (remainingMs <= 0 || (!process.isAlive() && responses.isEmpty())) {
                     throw new TransportException(
-                            TransportException.NextStep.FAIL_RUN,
-                            "the server process did not come up" + (leftMs <= 0 ? " within " + START_MS + " ms" : "")
-                                    + ": " + diagnosis());
+                            NextStep.FAIL_RUN,
+                            "the server process did not start"
+                                    + (remainingMs <= 0 ? " within " + START_TIMEOUT_MS + " ms" : "") + ": "
+                                    + diagnosis());
                 }
-            } else if (answer.startsWith(ControlLine.FAILED)) {
+            } else if (response.startsWith(ServerControlProtocol.FAILED)) {
                 throw new TransportException(
-                        TransportException.NextStep.FAIL_RUN, answer.substring(ControlLine.FAILED.length()));
-            } else if (answer.startsWith(ControlLine.LISTENING)) {
-                listening = Address.parse(answer.substring(ControlLine.LISTENING.length()));
-            } else if (answer.startsWith(ControlLine.NOTE)) {
-                final String note = answer.substring(ControlLine.NOTE.length());
+                        NextStep.FAIL_RUN, response.substring(ServerControlProtocol.FAILED.length()));
+            } else if (response.startsWith(ServerControlProtocol.LISTENING)) {
+                listenAddress = Address.parse(response.substring(ServerControlProtocol.LISTENING.length()));
+            } else if (response.startsWith(ServerControlProtocol.NOTE)) {
+                final String note = response.substring(ServerControlProtocol.NOTE.length());
                 final int equals = note.indexOf('=');
                 notes.put(note.substring(0, equals), note.substring(equals + 1));
-            } else if (answer.equals(ControlLine.READY) && listening != null) {
-                return listening;
+            } else if (response.equals(ServerControlProtocol.READY) && listenAddress != null) {
+                return listenAddress;
             }
         }
     }
 
-    private @Nullable String nextAnswer(final long timeoutMs) {
+    private @Nullable String pollResponse(final long timeoutMs) {
         try {
-            return answers.poll(Math.max(0, timeoutMs), TimeUnit.MILLISECONDS);
+            return responses.poll(Math.max(0, timeoutMs), TimeUnit.MILLISECONDS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(
-                    TransportException.NextStep.FAIL_RUN, "interrupted while waiting for the server process", e);
+            throw new TransportException(NextStep.FAIL_RUN, "interrupted while waiting for the server process", e);
         }
     }
 
     private void onLine(final String line) {
-        if (line.startsWith(ControlLine.MARK)) {
-            answers.add(line.substring(ControlLine.MARK.length()));
+        if (line.startsWith(ServerControlProtocol.PREFIX)) {
+            responses.add(line.substring(ServerControlProtocol.PREFIX.length()));
         } else {
-            // Only a JVM that does not start writes there.
+            // Only a JVM that fails to start writes unprefixed lines to standard output.
             onErrorLine(line);
         }
     }
 
     private void onErrorLine(final String line) {
-        // Of a stack trace only the first line says something to a person.
-        if (BenchmarkJvm.saysSomething(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
+        // Keep only the first line of a stack trace.
+        if (BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
             synchronized (lastErrors) {
-                if (lastErrors.size() == KEPT_LINES) {
+                if (lastErrors.size() == MAX_ERROR_LINES) {
                     lastErrors.removeFirst();
                 }
                 lastErrors.addLast(line.strip());
@@ -315,14 +318,14 @@ public final class ServerProcess implements Server {
         }
     }
 
-    private static void read(final String name, final InputStream stream, final Consumer<String> to) {
-        PinnedThreads.daemon(name, () -> {
+    private static void startReader(final String name, final InputStream stream, final Consumer<String> lineConsumer) {
+        PinnedThreads.newDaemon(name, () -> {
                     try (BufferedReader lines =
                             new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-                        lines.lines().forEach(to);
+                        lines.lines().forEach(lineConsumer);
                     } catch (final IOException | UncheckedIOException e) {
-                        // The process ended in the middle of a line.
-                        to.accept("");
+                        // The process exited mid-line.
+                        lineConsumer.accept("");
                     }
                 })
                 .start();

@@ -1,47 +1,34 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.common.noise.NoiseMeter;
-import io.fizeau.bench.common.noise.NoiseMeter.NoiseReport;
-import io.fizeau.bench.server.ControlLine.JsonLine;
-import io.fizeau.core.host.HostFiles;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What a server has done since it started.
+ * The cumulative statistics of a server.
  *
- * @param messages how many messages arrived.
- * @param bytes their bytes.
- * @param wrong how many had a wrong length, phase or content.
- * @param errors how many errors the transport or the handler reported, peers were refused, and messages dropped that a peer may
- *     have made up.
- * @param cpuNs processor time of the serving threads, in nanoseconds.
- * @param allocatedBytes what the serving threads have allocated, in bytes.
- * @param polls how often threads that do not sleep in it have polled; 0 if they are not ours.
- * @param usefulPolls how many of these found something.
+ * @param messages the number of messages received.
+ * @param bytes the number of bytes received.
+ * @param invalidMessages the number of messages with an invalid length, phase or content.
+ * @param errors the sum of transport and handler errors, rejected peers, and messages dropped as possibly forged.
+ * @param cpuNs the CPU time of the serving threads.
+ * @param allocatedBytes the heap allocation of the serving threads.
+ * @param polls the number of non-blocking polls; 0 if the transport's internal threads poll.
+ * @param usefulPolls the number of polls that found work.
  */
 public record ServerStatistics(
         long messages,
         long bytes,
-        long wrong,
+        long invalidMessages,
         long errors,
         long cpuNs,
         long allocatedBytes,
         long polls,
         long usefulPolls) {
-    /**
-     * What was done since an earlier time.
-     *
-     * @param earlier the figures then.
-     * @return the differences.
-     */
+    /** Returns the difference from an earlier snapshot. */
     public ServerStatistics since(final ServerStatistics earlier) {
         return new ServerStatistics(
                 messages - earlier.messages,
                 bytes - earlier.bytes,
-                wrong - earlier.wrong,
+                invalidMessages - earlier.invalidMessages,
                 errors - earlier.errors,
                 cpuNs - earlier.cpuNs,
                 allocatedBytes - earlier.allocatedBytes,
@@ -52,27 +39,30 @@ public record ServerStatistics(
     /** Returns these costs with the message counters of a later snapshot. */
     public ServerStatistics withCountsOf(final ServerStatistics later) {
         return new ServerStatistics(
-                later.messages, later.bytes, later.wrong, later.errors, cpuNs, allocatedBytes, polls, usefulPolls);
+                later.messages,
+                later.bytes,
+                later.invalidMessages,
+                later.errors,
+                cpuNs,
+                allocatedBytes,
+                polls,
+                usefulPolls);
+    }
+
+    /** Formats the statistics as one line for {@link #parse(String)}. */
+    public String format() {
+        return "messages=" + messages + " bytes=" + bytes + " wrong=" + invalidMessages + " errors=" + errors
+                + " cpuNs=" + cpuNs + " allocatedBytes=" + allocatedBytes + " polls=" + polls + " usefulPolls="
+                + usefulPolls;
     }
 
     /**
-     * As one line.
+     * Parses space-separated {@code name=value} pairs. Missing values default to 0.
      *
-     * @return what {@link #parse(String)} reads.
+     * @throws NumberFormatException if a value is not a number.
      */
-    public String line() {
-        return "messages=" + messages + " bytes=" + bytes + " wrong=" + wrong + " errors=" + errors + " cpuNs=" + cpuNs
-                + " allocatedBytes=" + allocatedBytes + " polls=" + polls + " usefulPolls=" + usefulPolls;
-    }
-
-    /**
-     * From one line; figures that are missing are 0.
-     *
-     * @param line {@code name=value} pairs, separated by a space.
-     * @throws NumberFormatException if a value is no number.
-     */
-    public static ServerStatistics parse(final String line) {
-        final Map<String, Long> values = ControlLine.parseCounters(line);
+    public static ServerStatistics parse(final String text) {
+        final Map<String, Long> values = ServerControlProtocol.parseCounters(text);
         return new ServerStatistics(
                 values.getOrDefault("messages", 0L),
                 values.getOrDefault("bytes", 0L),
@@ -82,60 +72,5 @@ public record ServerStatistics(
                 values.getOrDefault("allocatedBytes", 0L),
                 values.getOrDefault("polls", 0L),
                 values.getOrDefault("usefulPolls", 0L));
-    }
-
-    /**
-     * How often one thread polled, and how often it found something. One thread counts, in variables of its own, and adds here once in
-     * many polls; any thread reads. The stores need no fence, because nobody waits for them.
-     */
-    static final class PollCounter {
-        private final AtomicLong polls = new AtomicLong();
-        private final AtomicLong useful = new AtomicLong();
-
-        /** By the polling thread only. */
-        void add(final long morePolls, final long moreUseful) {
-            polls.lazySet(polls.getPlain() + morePolls);
-            useful.lazySet(useful.getPlain() + moreUseful);
-        }
-
-        long polls() {
-            return polls.get();
-        }
-
-        long useful() {
-            return useful.get();
-        }
-    }
-
-    /** What disturbs the process of a server, from when somebody first asks. Used by the thread that answers. */
-    public static final class ServerNoise {
-        private @Nullable NoiseMeter meter;
-
-        ServerNoise() {}
-
-        void begin() {
-            NoiseMeter running = meter;
-            if (running == null) {
-                running = new NoiseMeter(HostFiles.ofThisHost());
-                meter = running;
-            }
-            running.begin();
-        }
-
-        String end() {
-            return meter == null
-                    ? HostFiles.UNAVAILABLE + "nobody asked before"
-                    : JsonLine.of(meter.end().texts());
-        }
-
-        /**
-         * Reads what {@link Server#endNoise()} gave.
-         *
-         * @return the report, or empty if there is only a reason.
-         */
-        public static Optional<NoiseReport> parse(final String line) {
-            final Map<String, String> texts = JsonLine.parse(line);
-            return texts.isEmpty() ? Optional.empty() : Optional.of(NoiseReport.parse(texts));
-        }
     }
 }

@@ -8,16 +8,16 @@ import io.fizeau.bench.common.pin.TransportNotes;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
-import io.fizeau.bench.protocol.EchoHandler.EchoCounts;
 import io.fizeau.bench.protocol.ServiceTime;
-import io.fizeau.bench.server.ServerStatistics.PollCounter;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -43,109 +43,109 @@ import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server in this JVM: a node that listens, with a {@link EchoHandler}, and, where the caller drives, the thread that polls it. All
- * that a server process has beside it is its {@link ServerMain}.
+ * A server in this JVM: a listening node with an {@link EchoHandler} and, if caller-driven, a polling thread. A server
+ * process wraps it in {@link ServerMain}.
  */
-public final class ServerThread implements Server {
+public final class ServerThread implements BenchmarkServer {
     private static final int POLL_LIMIT = 256;
-    /** With nobody else to be fair to, all that one read brings is taken at once: what is left over would have to be kept aside. */
-    private static final int ALONE_POLL_LIMIT = 16 << 10;
+    /**
+     * A single connection needs no fairness, so one poll drains a whole read. A remainder would have to be buffered.
+     */
+    private static final int SINGLE_CONNECTION_POLL_LIMIT = 16 << 10;
 
     private static final int POLLS_PER_NODE_POLL = 1024;
     private static final int WARM_UP_POLLS_PER_NODE_POLL = 8;
-    /** Some milliseconds of the shortest messages: the node has to be polled at least every 100 ms. */
+    /** A few milliseconds' worth of minimum-size messages. The node must be polled at least every 100 ms. */
     private static final int MESSAGES_PER_NODE_POLL = 256 << 10;
 
     private static final long DRAIN_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long STOP_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     private final ServerSettings settings;
     private final PinnedThreads threads;
     private final boolean isBlocking;
     private final boolean isPolledPerConnection;
-    private final boolean isSentConcurrently;
-    private final ErrorHandler told;
-    private final Consumer<String> failed;
+    private final boolean supportsConcurrentSend;
+    private final ErrorHandler errorHandler;
+    private final Consumer<String> fatalErrorHandler;
     private final AtomicLong errors = new AtomicLong();
     private final Node node;
     private final Listener listener;
-    private final EchoHandler responder;
+    private final EchoHandler echoHandler;
     private final @Nullable Thread poller;
-    private final Idle transportIdle;
+    private final IdleMode transportIdle;
     private final ServerCosts costs;
 
     private final ConfiguredTransport transport;
-    private final Driving driving;
+    private final ThreadingMode threadingMode;
 
-    private volatile StallDetector stalls = StallDetector.DISABLED; // written by the poller
+    private volatile StallDetector stallDetector = StallDetector.DISABLED; // written by the poller
     private volatile int pollsPerNodePoll = POLLS_PER_NODE_POLL; // written by the controlling thread
     private volatile String firstError = "";
     private volatile boolean isRunning = true;
     private volatile boolean isDraining;
-    private volatile boolean isDrained; // by the thread that drains
+    private volatile boolean isDrained; // written by the draining thread
 
     /**
-     * Opens a node, listens and serves.
+     * Opens a node and starts serving on the given address.
      *
-     * @param transport what to serve over.
-     * @param bind where to listen.
-     * @param settings how to run.
-     * @param told is told each error too, and whoever was refused, by any thread; must not block for long.
-     * @param failed is told why the server cannot go on, maybe more than once and by any thread; must not block.
-     * @throws TransportException if the transport cannot run here or the address cannot be had.
+     * @param errorHandler receives errors and rejected peers on any thread; must not block for long.
+     * @param fatalErrorHandler receives the cause of a fatal error, possibly more than once and on any thread; must not block.
+     * @throws TransportException if the transport is unavailable or the address cannot be bound.
      */
     public ServerThread(
             final ConfiguredTransport transport,
-            final Address bind,
+            final Address bindAddress,
             final ServerSettings settings,
-            final ErrorHandler told,
-            final Consumer<String> failed) {
+            final ErrorHandler errorHandler,
+            final Consumer<String> fatalErrorHandler) {
         this.transport = transport;
-        this.driving = transport.driving().forListening(transport.settings().get(CommonOptions.DRIVING));
-        final boolean isOwn = driving == Driving.OWN;
-        final CpuSet serving = CpuSet.of(settings.cpu(), settings.allowed());
+        this.threadingMode =
+                transport.threadingSupport().serverMode(transport.settings().get(CommonOptions.THREADING));
+        final boolean usesInternalThreads = threadingMode == ThreadingMode.INTERNAL;
+        final CpuSet servingCpus = CpuSet.of(settings.cpu(), settings.allowedCpus());
         this.settings = settings;
-        this.told = told;
-        this.failed = failed;
+        this.errorHandler = errorHandler;
+        this.fatalErrorHandler = fatalErrorHandler;
         this.transportIdle = transport.settings().get(CommonOptions.IDLE);
         this.threads = new PinnedThreads(
                 "server",
-                isOwn ? serving : settings.allowed(),
-                new DriverCpus(settings.spareCpus(), settings.allowed()));
+                usesInternalThreads ? servingCpus : settings.allowedCpus(),
+                new DriverCpus(settings.spareCpus(), settings.allowedCpus()));
         this.costs = new ServerCosts(threads);
         this.isBlocking = transport.guarantees().has(Guarantee.BLOCKING_DELIVERY);
-        this.isSentConcurrently = transport.guarantees().has(Guarantee.CONCURRENT_SEND);
-        this.isPolledPerConnection = !isOwn && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
-        this.responder = new EchoHandler(
-                isOwn || isPolledPerConnection,
-                ServiceTime.parse(settings.service()),
+        this.supportsConcurrentSend = transport.guarantees().has(Guarantee.CONCURRENT_SEND);
+        this.isPolledPerConnection =
+                !usesInternalThreads && transport.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
+        this.echoHandler = new EchoHandler(
+                usesInternalThreads || isPolledPerConnection,
+                ServiceTime.parse(settings.serviceTime()),
                 transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
-        responder.onPause(this::setPaused);
+        echoHandler.onPause(this::setPaused);
         this.node = transport.open(new NodeContext("server", threads, this::onError));
         try {
-            this.listener = node.listen(bind, isPolledPerConnection ? pollingItself(responder, serving) : responder);
+            this.listener = node.listen(
+                    bindAddress,
+                    isPolledPerConnection ? withThreadPerConnection(echoHandler, servingCpus) : echoHandler);
         } catch (final RuntimeException | Error e) {
             node.close();
             throw e;
         }
-        this.poller = isOwn ? null : threads.newThread(this::serve, serving);
+        this.poller = usesInternalThreads ? null : threads.newThread(this::serve, servingCpus);
         if (poller != null) {
             poller.start();
         }
     }
 
     /**
-     * Opens a node, listens and serves.
+     * Opens a node and starts serving on the given address.
      *
-     * @param transport what to serve over.
-     * @param bind where to listen.
-     * @param settings how to run.
      * @return the running server, which the caller closes.
-     * @throws TransportException if the transport cannot run here or the address cannot be had.
+     * @throws TransportException if the transport is unavailable or the address cannot be bound.
      */
     public static ServerThread start(
-            final ConfiguredTransport transport, final Address bind, final ServerSettings settings) {
-        return new ServerThread(transport, bind, settings, error -> {}, why -> {});
+            final ConfiguredTransport transport, final Address bindAddress, final ServerSettings settings) {
+        return new ServerThread(transport, bindAddress, settings, error -> {}, reason -> {});
     }
 
     @Override
@@ -160,11 +160,11 @@ public final class ServerThread implements Server {
 
     @Override
     public Optional<ServerStatistics> statistics() {
-        final EchoCounts counts = responder.counts();
+        final EchoCounts counts = echoHandler.counts();
         return Optional.of(costs.statistics(
                 counts.messages(),
                 counts.bytes(),
-                counts.wrong(),
+                counts.corrupt(),
                 errors.get() + listener.rejectedCount() + listener.droppedCount()));
     }
 
@@ -172,7 +172,7 @@ public final class ServerThread implements Server {
         if (costs.isPaused() != isPaused) {
             // The detector allocates, so it runs while the counters are paused.
             costs.setPaused(true);
-            stalls.setPaused(isPaused);
+            stallDetector.setPaused(isPaused);
             costs.setPaused(isPaused);
         }
     }
@@ -184,16 +184,16 @@ public final class ServerThread implements Server {
 
     @Override
     public Optional<StallLog> drainStalls() {
-        return stalls.drain();
+        return stallDetector.drain();
     }
 
     @Override
     public Map<String, String> notes() {
         final Map<String, String> notes = JvmNotes.of("server");
         notes.put("serverTransport", transport.spec().text());
-        notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinTrouble()));
-        notes.put("serverDriving", listener.driving().name().toLowerCase(Locale.ROOT));
-        notes.put("serverWaits", waits());
+        notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinningError()));
+        notes.put("serverThreading", listener.threadingMode().name().toLowerCase(Locale.ROOT));
+        notes.put("serverWaits", waitStrategyName());
         notes.putAll(TransportNotes.of("server", transport, threads));
         return notes;
     }
@@ -209,9 +209,10 @@ public final class ServerThread implements Server {
     }
 
     /**
-     * Accepts no more clients, and delivers the answers given so far: to be called before {@link #close()} where clients still run.
+     * Stops accepting clients and delivers the pending responses. Call before {@link #close()} if clients are still
+     * connected.
      *
-     * @param timeout how long to wait for clients that do not read.
+     * @param timeout the max time to wait for clients that do not read.
      */
     public void drain(final Duration timeout) {
         listener.close();
@@ -219,7 +220,7 @@ public final class ServerThread implements Server {
         final long startNs = System.nanoTime();
         while (isRunning && !isDrained && System.nanoTime() - startNs < timeout.toNanos()) {
             if (poller == null) {
-                isDrained = !isSentConcurrently || responder.shutdownOutput();
+                isDrained = !supportsConcurrentSend || echoHandler.shutdownOutput();
             }
             LockSupport.parkNanos(DRAIN_PARK_NS);
         }
@@ -231,14 +232,14 @@ public final class ServerThread implements Server {
         node.close();
         if (poller != null) {
             try {
-                poller.join(STOP_MS);
+                poller.join(STOP_TIMEOUT_MS);
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
     }
 
-    private String waits() {
+    private String waitStrategyName() {
         if (isBlocking) {
             return "blocks";
         }
@@ -246,56 +247,55 @@ public final class ServerThread implements Server {
     }
 
     private void onError(final Throwable error) {
-        told.onError(error);
-        if (!(error instanceof TransportException known) || known.nextStep() != TransportException.NextStep.GO_ON) {
+        errorHandler.onError(error);
+        if (!(error instanceof TransportException transportError) || transportError.nextStep() != NextStep.CONTINUE) {
             errors.incrementAndGet(); // else the listener has counted it
         }
         if (firstError.isEmpty()) {
-            firstError = TransportException.textOf(error);
+            firstError = TransportException.messageOf(error);
         }
         if (Watchdog.isHeapExhausted(error)
                 || (error instanceof TransportException && Watchdog.isHeapExhausted(error.getCause()))) {
-            // Whatever needed memory at that moment may be broken: other threads, or how the JVM answers signals.
+            // After heap exhaustion, other threads and the JVM's signal handling may be broken.
             fail(error);
         }
     }
 
     private void fail(final Throwable error) {
         isRunning = false;
-        failed.accept(TransportException.textOf(error));
+        fatalErrorHandler.accept(TransportException.messageOf(error));
     }
 
     private void serve() {
-        final IdleStrategy idle = settings.idle().newStrategy();
-        // A server that waits for its first client, or whose last one is long gone, should not take a processor from
-        // others. One that is asked for a new connection all the time must not sleep in between.
-        final IdleStrategy deserted = Idle.SLEEP.newStrategy();
-        final IdleDetector solitude = new IdleDetector(System::nanoTime);
+        final IdleStrategy idleStrategy = settings.idle().newStrategy();
+        // A server without clients sleeps to free its CPU. The delay keeps it awake between frequent short connections.
+        final IdleStrategy sleepStrategy = IdleMode.SLEEP.newStrategy();
+        final IdleDetector idleDetector = new IdleDetector(System::nanoTime);
         final PollCounter counter = costs.newPollCounter();
-        final boolean isSpinning = settings.idle() == Idle.SPIN && !isBlocking && !isPolledPerConnection;
+        final boolean isSpinning = settings.idle() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
         try (StallDetector detector = isSpinning ? StallDetector.open() : StallDetector.DISABLED) {
-            stalls = detector;
-            responder.emitHeartbeats(detector);
+            stallDetector = detector;
+            echoHandler.emitHeartbeats(detector);
             while (isRunning) {
-                final Connection only = isBlocking ? null : responder.onlyConnection();
-                if (only != null) {
-                    pollAlone(only, idle, counter);
+                final Connection soleConnection = isBlocking ? null : echoHandler.onlyConnection();
+                if (soleConnection != null) {
+                    pollSingleConnection(soleConnection, idleStrategy, counter);
                 }
-                final int work = node.poll(POLL_LIMIT);
-                if (only == null && !isBlocking) {
-                    counter.add(1, work == 0 ? 0 : 1);
+                final int workCount = node.poll(POLL_LIMIT);
+                if (soleConnection == null && !isBlocking) {
+                    counter.add(1, workCount == 0 ? 0 : 1);
                 }
-                if (work == 0 || isBlocking) {
-                    responder.flush();
+                if (workCount == 0 || isBlocking) {
+                    echoHandler.flush();
                 }
                 if (isDraining) {
-                    isDrained = responder.shutdownOutput();
+                    isDrained = echoHandler.shutdownOutput();
                 }
-                final boolean isAnyoneThere = work > 0 || responder.openCount() > 0;
-                if (isAnyoneThere) {
-                    solitude.end();
+                final boolean hasClients = workCount > 0 || echoHandler.openCount() > 0;
+                if (hasClients) {
+                    idleDetector.reset();
                 }
-                (!isAnyoneThere && solitude.isLong() ? deserted : idle).idle(work);
+                (!hasClients && idleDetector.hasExpired() ? sleepStrategy : idleStrategy).idle(workCount);
             }
         } catch (final RuntimeException | Error e) {
             onError(e);
@@ -303,55 +303,59 @@ public final class ServerThread implements Server {
         }
     }
 
-    /** The hot loop for one client: between two polls nothing but the idling, which every nanosecond of a short round trip shows. */
-    private void pollAlone(final Connection only, final IdleStrategy idle, final PollCounter counter) {
+    /**
+     * Runs the hot loop for a single client. It only polls and idles, because any other work adds to the round-trip
+     * time.
+     */
+    private void pollSingleConnection(
+            final Connection soleConnection, final IdleStrategy idleStrategy, final PollCounter counter) {
         int messages = 0;
         int polls = 0;
-        int useless = 0;
-        final StallDetector detector = stalls;
+        int emptyPolls = 0;
+        final StallDetector detector = stallDetector;
         final int maxPolls = pollsPerNodePoll;
         for (; polls < maxPolls && messages < MESSAGES_PER_NODE_POLL; polls++) {
-            final int count = only.poll(ALONE_POLL_LIMIT);
+            final int count = soleConnection.poll(SINGLE_CONNECTION_POLL_LIMIT);
             messages += count;
             if (count == 0) {
-                // Only the way of who has nothing to do is longer by it.
-                useless++;
+                // This bookkeeping is on the idle path only.
+                emptyPolls++;
                 detector.onPoll();
-                responder.flush();
-                if (only.state() != ConnectionState.OPEN) {
+                echoHandler.flush();
+                if (soleConnection.state() != ConnectionState.OPEN) {
                     polls++;
                     break; // the next one may be waiting for the node's poll
                 }
             }
-            idle.idle(count);
+            idleStrategy.idle(count);
         }
-        counter.add(polls, polls - useless);
+        counter.add(polls, polls - emptyPolls);
     }
 
-    /** For transports whose connections are each polled by a thread of their own, which this handler starts. */
-    private ConnectionHandler pollingItself(final EchoHandler inner, final CpuSet cpus) {
+    /** Wraps the handler so that it starts a polling thread for each connection. */
+    private ConnectionHandler withThreadPerConnection(final EchoHandler delegate, final CpuSet cpus) {
         return new ConnectionHandler() {
             @Override
             public Delivery onMessage(
                     final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-                return inner.onMessage(connection, buffer, offset, length);
+                return delegate.onMessage(connection, buffer, offset, length);
             }
 
             @Override
             public void onOpen(final Connection connection) {
-                inner.onOpen(connection);
+                delegate.onOpen(connection);
                 threads.newThread(() -> pollUntilClosed(connection), cpus).start();
             }
 
             @Override
             public void onClosed(final Connection connection, final CloseReason reason) {
-                inner.onClosed(connection, reason);
+                delegate.onClosed(connection, reason);
             }
         };
     }
 
     private void pollUntilClosed(final Connection connection) {
-        final IdleStrategy idle =
+        final IdleStrategy idleStrategy =
                 isBlocking ? NoOpIdleStrategy.INSTANCE : settings.idle().newStrategy();
         final PollCounter counter = costs.newPollCounter();
         while (isRunning && connection.state() != ConnectionState.CLOSED) {
@@ -359,7 +363,7 @@ public final class ServerThread implements Server {
             if (!isBlocking) {
                 counter.add(1, count == 0 ? 0 : 1);
             }
-            idle.idle(count);
+            idleStrategy.idle(count);
         }
         costs.retire(counter);
     }

@@ -10,94 +10,92 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends this process where it would not end by itself: when it was told to end and its transport hangs, and when its heap is full, because
- * then the JVM does not even answer signals. What it needs for that is there from the start. Thread-safe.
+ * Halts the process if a transport hangs during shutdown or if the heap is exhausted, in which case the JVM no longer
+ * handles signals. All resources needed to halt are preallocated. Thread-safe.
  */
 public final class Watchdog {
-    /** The exit status of a process that had to be ended in this way. */
-    public static final int STATUS = 1;
+    /** The exit status of a halted process. */
+    public static final int EXIT_STATUS = 1;
 
-    /** What the JVM needs at least to answer a signal, and more. */
-    private static final int LEAST_HEAP_BYTES = 16 << 10;
+    /** Comfortably more than the JVM needs to handle a signal. */
+    private static final int MIN_FREE_HEAP_BYTES = 16 << 10;
 
-    private static final byte[] OUT_OF_MEMORY = ("The server has no memory left and ends: give it more"
-                    + " (JAVA_TOOL_OPTIONS=-Xmx2g), or let fewer clients connect.\n")
+    private static final byte[] OUT_OF_MEMORY_MESSAGE = ("The server is out of memory and exits. Increase its heap"
+                    + " (JAVA_TOOL_OPTIONS=-Xmx2g), or connect fewer clients.\n")
             .getBytes(StandardCharsets.UTF_8);
 
     private static final FileOutputStream ERR = new FileOutputStream(FileDescriptor.err);
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
-    @SuppressWarnings("unused") // written to, so that the JIT does not leave out the allocation
-    private static volatile byte[] probe = NOTHING;
+    @SuppressWarnings("unused") // written so that the JIT cannot eliminate the allocation
+    private static volatile byte[] probe = EMPTY;
 
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private final long patienceMs;
+    private final CountDownLatch armed = new CountDownLatch(1);
+    private final long shutdownTimeoutMs;
 
     /**
-     * Starts its thread, which waits for {@link #begin()}. From now on the process ends if a thread dies because the heap is full.
+     * Starts the watchdog thread, which waits for {@link #arm()}. Also installs an uncaught exception handler that
+     * halts the process on heap exhaustion.
      *
-     * @param patienceMs how long the process may take to end, in milliseconds.
+     * @param shutdownTimeoutMs the max duration of the shutdown.
      */
-    public Watchdog(final long patienceMs) {
-        this.patienceMs = patienceMs;
-        PinnedThreads.daemon("watchdog", this::watch).start();
-        Thread.setDefaultUncaughtExceptionHandler((dying, e) -> {
+    public Watchdog(final long shutdownTimeoutMs) {
+        this.shutdownTimeoutMs = shutdownTimeoutMs;
+        PinnedThreads.newDaemon("watchdog", this::watch).start();
+        Thread.setDefaultUncaughtExceptionHandler((thread, e) -> {
             if (isHeapExhausted(e)) {
                 halt();
             }
-            System.err.println("thread " + dying.getName() + " has ended: " + e);
+            System.err.println("thread " + thread.getName() + " terminated: " + e);
         });
     }
 
     /**
-     * Whether an error says that the heap is full. Not so where only a thread, memory outside the heap or a very long array was refused:
-     * everybody else can go on then.
-     *
-     * @param error any, or null.
-     * @return true if nothing in this process can be relied on any more.
+     * Returns whether the error indicates heap exhaustion. Failure to allocate a thread, off-heap memory or an
+     * oversized array does not, because other threads can continue.
      */
     static boolean isHeapExhausted(final @Nullable Throwable error) {
-        final String said = error instanceof OutOfMemoryError ? error.getMessage() : null;
-        return said != null
-                && (said.startsWith("Java heap space")
-                        || said.startsWith("GC overhead")
-                        || said.startsWith("Metaspace"));
+        final String message = error instanceof OutOfMemoryError ? error.getMessage() : null;
+        return message != null
+                && (message.startsWith("Java heap space")
+                        || message.startsWith("GC overhead")
+                        || message.startsWith("Metaspace"));
     }
 
-    /** Looks whether there is any heap left; if not, the process ends with a message. */
+    /** Halts the process with a message if a small test allocation fails. */
     public static void requireHeap() {
         try {
-            probe = new byte[LEAST_HEAP_BYTES];
-            probe = NOTHING;
+            probe = new byte[MIN_FREE_HEAP_BYTES];
+            probe = EMPTY;
         } catch (final OutOfMemoryError e) {
             halt();
         }
     }
 
-    /** The process is to end from now on. */
-    public void begin() {
-        begun.countDown();
+    /** Starts the shutdown timeout. */
+    public void arm() {
+        armed.countDown();
     }
 
     private void watch() {
         try {
-            begun.await();
-            TimeUnit.MILLISECONDS.sleep(patienceMs);
+            armed.await();
+            TimeUnit.MILLISECONDS.sleep(shutdownTimeoutMs);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(STATUS);
+        Runtime.getRuntime().halt(EXIT_STATUS);
     }
 
-    /** Allocates nothing. */
+    /** Halts without allocating. */
     private static void halt() {
         try {
-            ERR.write(OUT_OF_MEMORY);
+            ERR.write(OUT_OF_MEMORY_MESSAGE);
         } catch (final IOException e) {
-            // Nobody reads it.
+            // The process halts anyway.
         } finally {
-            Runtime.getRuntime().halt(STATUS);
+            Runtime.getRuntime().halt(EXIT_STATUS);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The far end of a benchmark: in a process of its own, in a thread, or on another host. */
+/** The server side of a benchmark: in a separate process, in a thread, or on another host. */
 @NullMarked
 package io.fizeau.bench.server;
 

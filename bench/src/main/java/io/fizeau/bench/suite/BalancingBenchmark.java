@@ -1,7 +1,7 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.suite.balance.Outcome;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.suite.balance.BalancingResult;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import java.time.Duration;
@@ -19,90 +19,89 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * Which server should get a request?
+ * Compares load balancing policies under Poisson arrivals.
  *
- * <p>Requests come at random times, as from many users. Secondary rows: {@code balancing:mean}, from when a request was due until its answer;
- * {@code balancing:expected}, the same by the queues of the servers, given the arrivals, choices and service times of this run;
- * {@code balancing:copies}, what went to a second server, per request; {@code balancing:moved} and {@code balancing:lost}, what a server
- * had when it died; {@code balancing:load}, the share of the time in which the servers worked, copies included; {@code balancing:late}, by how much they
- * answered later than due (p99).
+ * <p>Secondary results: {@code balancing:mean} is the latency from the intended send time. {@code balancing:expected}
+ * is the latency that the queueing model predicts from this run's arrivals, routing decisions and service times.
+ * {@code balancing:copies} is the number of duplicates per request. {@code balancing:moved} and {@code balancing:lost}
+ * count the requests outstanding at a server when it died. {@code balancing:load} is the server utilisation, including
+ * duplicates. {@code balancing:scheduleLag} is the servers' schedule lag (p99).
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 5)
 public class BalancingBenchmark extends SimulatedServersParams {
-    private static final Option<Duration> STALE =
-            Option.duration("stale", Duration.ZERO, Duration.ZERO, Duration.ofSeconds(10), "the age of a count");
-    private static final double SLOW = 3;
-    private static final int DIES_AFTER = 2;
+    private static final Option<Duration> STALE = Option.duration(
+            "stale",
+            Duration.ZERO,
+            Duration.ZERO,
+            Duration.ofSeconds(10),
+            "the max age of an outstanding-request count");
+    private static final double SLOWDOWN_FACTOR = 3;
+    private static final int KILL_TIME_DIVISOR = 2;
 
-    /** Who decides: random, round-robin, least-outstanding, two-choices, hedged, tied, or your own. */
+    /** The policy: random, round-robin, least-outstanding, two-choices, hedged, tied, or a custom one. */
     @Param({"random", "round-robin", "least-outstanding", "two-choices", "hedged", "tied"})
     public String policy;
 
-    /** The share of the time in which the servers work. */
+    /** The target server utilisation. */
     @Param({"0.5", "0.9"})
     public double load;
 
-    /** How many clients send. Each knows its own requests only. */
+    /** The number of clients. Each sees only its own requests. */
     @Param("1")
     public int clients;
 
-    /** How old a client's count of its open requests may be. */
+    /** The max age of a client's count of outstanding requests. */
     @Param("0ms")
     public String stale;
 
-    /** What happens to one server: none, slow (it takes three times as long), or dies (in the middle of each iteration). */
+    /**
+     * The fault injected into one server: none, slow (triple service time), or dies (halfway through each iteration).
+     */
     @Param("none")
     public String fault;
 
-    private long diesNs;
+    private long killAtNs;
 
     /** Starts the servers, and connects to each. */
     @Setup(Level.Trial)
     public void open() {
         if (!List.of("none", "slow", "dies").contains(fault)) {
-            throw TransportException.badRequest("fault=" + fault + " is none of none, slow, dies");
+            throw TransportException.badRequest("fault=" + fault + " must be one of none, slow, dies");
         }
-        open(policy, clients, STALE.parse(stale).toNanos(), load, fault.equals("slow") ? SLOW : 1);
+        open(policy, clients, STALE.parse(stale).toNanos(), load, fault.equals("slow") ? SLOWDOWN_FACTOR : 1);
     }
 
-    /**
-     * Starts the schedule anew.
-     *
-     * @param params says how long the iteration is.
-     */
+    /** Restarts the schedule. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
         begin();
-        diesNs = fault.equals("dies")
-                ? System.nanoTime() + params.getTime().convertTo(TimeUnit.NANOSECONDS) / DIES_AFTER
+        killAtNs = fault.equals("dies")
+                ? System.nanoTime() + params.getTime().convertTo(TimeUnit.NANOSECONDS) / KILL_TIME_DIVISOR
                 : Long.MAX_VALUE;
     }
 
-    /** Waits for the answers that are missing. */
+    /** Waits for outstanding responses and publishes the metrics. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final Outcome outcome = loop.finish();
-        leave(
+        final BalancingResult outcome = loop.finish();
+        publishMetrics(
                 outcome,
                 List.of(
-                        Figure.mean("balancing:copies", (double) outcome.copies() / outcome.requests(), "share"),
-                        Figure.count("balancing:moved", (double) outcome.moved()),
-                        Figure.count("balancing:lost", (double) outcome.lost())));
+                        SecondaryMetric.mean(
+                                "balancing:copies", (double) outcome.duplicates() / outcome.requests(), "fraction"),
+                        SecondaryMetric.count("balancing:moved", (double) outcome.rerouted()),
+                        SecondaryMetric.count("balancing:lost", (double) outcome.lost())));
     }
 
-    /**
-     * One request: waits until it is due, and sends it.
-     *
-     * @return its number.
-     */
+    /** Sends one request at its intended send time and returns its sequence number. */
     @Benchmark
     public long balanced() {
-        if (System.nanoTime() > diesNs) {
-            diesNs = Long.MAX_VALUE;
+        if (System.nanoTime() > killAtNs) {
+            killAtNs = Long.MAX_VALUE;
             loop.kill(0);
         }
-        return loop.next();
+        return loop.sendNext();
     }
 }

@@ -1,14 +1,14 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.noise.ClockProbe;
-import io.fizeau.bench.jmh.LatencyFigures;
+import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.suite.baseline.BaselineTrial;
-import io.fizeau.bench.suite.baseline.BaselineTrial.OneWay;
-import io.fizeau.bench.suite.baseline.BaselineTrial.RoundTrips;
-import io.fizeau.bench.suite.baseline.Loop;
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.core.latency.LatencyRecorder;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.bench.suite.baseline.BaselineType;
+import io.fizeau.bench.suite.baseline.RoundTripClient;
+import io.fizeau.bench.suite.baseline.ThroughputClient;
+import io.fizeau.core.settings.SendMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -28,27 +28,28 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * How fast would it be without the interface, and what does the clock add?
+ * Measures the overhead of the transport SPI and of reading the clock.
  *
- * <p>The loops are written by hand over what the transport of the same name uses, with the same frame, checks, waiting, threads
- * and pinning: {@link #closed} is to be laid beside {@link RoundTripBenchmark#closed}, {@link #closedBatch} beside
- * {@link RoundTripBenchmark#closedBatch}, {@link #oneWay} beside {@link ThroughputBenchmark#oneWay}.
+ * <p>The hand-written loops call the same APIs as the transport of the same name, with the same frames, validation,
+ * wait strategy, threads and CPU affinity. Compare {@link #closed} with {@link RoundTripBenchmark#closed},
+ * {@link #closedBatch} with {@link RoundTripBenchmark#closedBatch}, and {@link #oneWay} with
+ * {@link ThroughputBenchmark#oneWay}.
  */
 public class BaselineBenchmark extends BaseBenchmark {
-    private static final int BATCH = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
-    /** The steps between one reading of the clock and the next. */
+    /** A histogram of the deltas between consecutive clock readings. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.OPERATIONS)
-    public static class Ticks {
-        /** A longer one is an interruption, which says nothing about the clock. */
-        private static final int LONGEST_STEP_NS = 10_000;
+    public static class ClockTickCounters {
+        /** Longer deltas are interruptions and do not reflect the clock's resolution. */
+        private static final int MAX_STEP_NS = 10_000;
 
-        private final int[] steps = new int[LONGEST_STEP_NS];
+        private final int[] steps = new int[MAX_STEP_NS];
         private long startNs;
         private long lastNs;
 
-        /** Starts to count anew. */
+        /** Resets the histogram. */
         @Setup(Level.Iteration)
         public void reset() {
             Arrays.fill(steps, 0);
@@ -56,19 +57,15 @@ public class BaselineBenchmark extends BaseBenchmark {
             lastNs = startNs;
         }
 
-        /**
-         * How many ticks the iteration has had. JMH divides its time by them.
-         *
-         * @return a count.
-         */
+        /** Returns the number of clock ticks in this iteration. JMH divides the iteration time by it. */
         public long tick() {
-            return Math.round((lastNs - startNs) / Math.max(1, ClockProbe.tick(steps)));
+            return Math.round((lastNs - startNs) / Math.max(1, ClockProbe.estimateTickNs(steps)));
         }
 
         private long read() {
             final long nowNs = System.nanoTime();
             final long stepNs = nowNs - lastNs;
-            if (stepNs > 0 && stepNs < LONGEST_STEP_NS) {
+            if (stepNs > 0 && stepNs < MAX_STEP_NS) {
                 steps[(int) stepNs]++;
             }
             lastNs = nowNs;
@@ -76,110 +73,110 @@ public class BaselineBenchmark extends BaseBenchmark {
         }
     }
 
-    /** Both ends of a loop, which a subclass opens. */
+    /** The client and server of a hand-written loop. Subclasses open them. */
     @State(Scope.Thread)
-    public abstract static class HandWritten extends Pinned {
+    public abstract static class BaselineState extends PinnedBenchmark {
         /** The length of each message in bytes, header included. */
         @Param({"32", "256", "1024"})
         public int messageBytes;
 
         BaselineTrial trial;
 
-        /** Connects the near end. If that fails, nothing is left running. */
-        final <T> T connect(final BaselineTrial opened, final Function<BaselineTrial, T> connection) {
-            trial = opened;
+        /** Connects the client. Closes the trial on failure. */
+        final <T> T connect(final BaselineTrial openTrial, final Function<BaselineTrial, T> connector) {
+            trial = openTrial;
             try {
-                return connection.apply(trial);
+                return connector.apply(trial);
             } catch (final RuntimeException | Error e) {
                 trial.close();
                 throw e;
             }
         }
 
-        /** Notes the server's figures. */
+        /** Takes a snapshot of the server's statistics. */
         @Setup(Level.Iteration)
         public void beginIteration() {
             trial.beginIteration();
         }
 
-        /** Leaves the figures for the profilers. */
+        /** Publishes the metrics to the profilers. */
         @TearDown(Level.Iteration)
         public void endIteration() {
             trial.endIteration();
         }
 
-        /** Closes both ends. */
+        /** Closes client and server. */
         @TearDown(Level.Trial)
         public void close() {
             trial.close();
         }
     }
 
-    /** A loop of round trips. */
+    /** The state of a round-trip loop. */
     @State(Scope.Thread)
-    public static class PingPong extends HandWritten {
-        /** Over what: the name of the transport that it is the baseline of. */
+    public static class BaselineRoundTripState extends BaselineState {
+        /** The name of the transport that this loop is the baseline for. */
         @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})
         public String loop;
 
-        private RoundTrips roundTrips;
-        private final LatencyRecorder service = LatencyRecorder.withEpisodes();
+        private RoundTripClient roundTrips;
+        private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
 
-        /** Opens both ends. */
+        /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
             roundTrips = connect(
-                    BaselineTrial.ofRoundTrips(Loop.parse(loop), messageBytes, clientCpu, serverCpu),
+                    BaselineTrial.ofRoundTrips(BaselineType.parse(loop), messageBytes, clientCpu, serverCpu),
                     BaselineTrial::connectRoundTrips);
         }
 
         @Override
         public void beginIteration() {
-            service.take();
+            serviceTimes.drain();
             super.beginIteration();
         }
 
         @Override
         public void endIteration() {
-            final LatencyDistribution recorded = service.take();
+            final LatencyDistribution recorded = serviceTimes.drain();
             if (recorded.count() > 0) {
-                LatencyFigures.ofClosed(recorded, List.of()).leave();
+                IterationMetrics.ofClosedLoop(recorded, List.of()).publish();
             }
             super.endIteration();
         }
 
-        /** As the suite's loop records. */
+        /** Records one round trip in the same way as {@link RoundTripBenchmark}. */
         private long recordedRoundTrip() {
             final long startNs = System.nanoTime();
             final long sequence = roundTrips.roundTrip();
-            service.record(System.nanoTime() - startNs);
+            serviceTimes.record(System.nanoTime() - startNs);
             return sequence;
         }
     }
 
-    /** A one-way loop. */
+    /** The state of a throughput loop. */
     @State(Scope.Thread)
-    public static class Stream extends HandWritten {
-        /** Over what: the name of the transport that it is the baseline of. */
+    public static class BaselineThroughputState extends BaselineState {
+        /** The name of the transport that this loop is the baseline for. */
         @Param({"tcp-nio", "aeron-udp", "aeron-ipc"})
         public String loop;
 
-        /** Whether messages travel together: each or gathered. In shared memory that is the same. */
-        @Param({"each", "gathered"})
+        /** The send mode: each or batched. They are equivalent for shared memory. */
+        @Param({"each", "batched"})
         public String sends;
 
-        private OneWay oneWay;
+        private ThroughputClient oneWay;
 
-        /** Opens both ends. */
+        /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
-            final Sends how = Sends.valueOf(sends.toUpperCase(Locale.ROOT));
+            final SendMode sendMode = SendMode.valueOf(sends.toUpperCase(Locale.ROOT));
             oneWay = connect(
-                    BaselineTrial.ofOneWay(Loop.parse(loop), how, messageBytes, clientCpu, serverCpu),
+                    BaselineTrial.ofOneWay(BaselineType.parse(loop), sendMode, messageBytes, clientCpu, serverCpu),
                     BaselineTrial::connectOneWay);
         }
 
-        /** Waits for what is under way first, so that the next iteration starts with nothing. */
+        /** Drains in-flight messages first, so that the next iteration starts empty. */
         @Override
         public void endIteration() {
             oneWay.drain();
@@ -187,11 +184,7 @@ public class BaselineBenchmark extends BaseBenchmark {
         }
     }
 
-    /**
-     * What does a reading of the clock cost? Every single round trip that is timed contains one.
-     *
-     * @return the reading.
-     */
+    /** Measures the cost of reading the clock, which every individually timed round trip includes. */
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -200,56 +193,46 @@ public class BaselineBenchmark extends BaseBenchmark {
     }
 
     /**
-     * In what steps does the clock move? The answer is the secondary result {@code tick}; the score is what a reading costs, with
-     * this bookkeeping.
-     *
-     * @param steps counts them.
-     * @return the reading.
+     * Measures the clock's resolution, reported as the secondary result {@code tick}. The score is the cost of a
+     * reading, including the histogram update.
      */
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long clockTick(final Ticks steps) {
+    public long clockTick(final ClockTickCounters steps) {
         return steps.read();
     }
 
-    /**
-     * How long does one message take to the server and back, by a loop written by hand?
-     *
-     * @return the message's sequence.
-     */
+    /** Measures the round-trip time of a hand-written loop. Returns the sequence number. */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long closed(final PingPong loop) {
+    public long closed(final BaselineRoundTripState loop) {
         return loop.recordedRoundTrip();
     }
 
     /**
-     * How long do round trips one after the other take by a loop written by hand, without a reading of the clock in each?
-     *
-     * @return the last message's sequence.
+     * Measures the mean time of back-to-back round trips of a hand-written loop, without reading the clock for each.
+     * Returns the last sequence number.
      */
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    @OperationsPerInvocation(BATCH)
-    public long closedBatch(final PingPong loop) {
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long closedBatch(final BaselineRoundTripState loop) {
         long sequence = 0;
-        for (int i = 0; i < BATCH; i++) {
+        for (int i = 0; i < BATCH_SIZE; i++) {
             sequence = loop.roundTrips.roundTrip();
         }
         return sequence;
     }
 
     /**
-     * How many messages a second arrive at the server, sent as fast as it goes by a loop written by hand?
-     *
-     * @return how many have arrived.
+     * Measures the max throughput of a hand-written loop. Returns the number of messages that the server has received.
      */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
-    public long oneWay(final Stream loop) {
-        return loop.oneWay.advance(BATCH);
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long oneWay(final BaselineThroughputState loop) {
+        return loop.oneWay.advance(BATCH_SIZE);
     }
 }

@@ -1,13 +1,13 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.BlackoutScheduler;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.OutageRecovery;
-import io.fizeau.bench.fork.fixture.OutageRecovery.OutageCaller;
-import io.fizeau.bench.fork.fixture.Trial.TracedTrial;
-import io.fizeau.bench.jmh.Figure;
+import io.fizeau.bench.fork.fixture.TracedOpenLoopTrial;
+import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.LinkClient;
@@ -28,113 +28,108 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * When a link comes back that lost everything for a while, how soon do messages come again, and how soon as many as before?
+ * Measures how quickly delivery resumes and throughput recovers after a link blackout.
  *
- * <p>An open loop, with answers; a third into each iteration the link loses everything, both ways, for {@code blackout}. A delivery is
- * an answer that has come back, so both times contain the way there and back. {@code blackout:first} counts from the link's return to
- * the first delivery; {@code blackout:recovered} to the first delivery at which those of the last 50 ms, after the return, are 90 % of
- * the earlier rate ({@link OutageRecovery} states the method). An iteration in which that did not happen before its deadline counts
- * in {@code blackout:unrecovered}. Its baseline is the round trip of the same row, which no recovery can beat.
+ * <p>An open loop sends requests. A third of the way into each iteration, the link drops all packets in both directions
+ * for {@code blackout}. Deliveries are responses at the client, so both times include a round trip.
+ * {@code blackout:first} is the time from the end of the blackout to the first delivery. {@code blackout:recovered} is
+ * the time until the delivery rate over a 50 ms window after the blackout reaches 90% of the prior rate (see
+ * {@link OutageRecovery}). {@code blackout:unrecovered} counts iterations that did not recover before the deadline. The
+ * row's round-trip time is a lower bound for recovery.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 3, time = 4)
 public class BlackoutBenchmark extends ImpairedParams {
-    private static final int BEGINS_AFTER = 3;
+    private static final int START_TIME_DIVISOR = 3;
     private static final double NS_PER_MS = 1e6;
     private static final Option<Duration> BLACKOUT = Option.duration(
             "blackout",
             Duration.ofMillis(300),
             Duration.ofMillis(1),
             Duration.ofSeconds(10),
-            "how long the link loses everything");
+            "how long the link drops all packets");
 
     /** The length of each message in bytes, header included. */
     @Param("256")
     public int messageBytes;
 
-    /** Messages a second: 500, 1k. */
+    /** The message rate per second, such as 500 or 1k. */
     @Param("1k")
     public String rate;
 
-    /** How long the link loses everything. */
+    /** The duration of the blackout. */
     @Param("300ms")
     public String blackout;
 
-    /** Whether the sending thread takes the answers between two messages (1) or another one does (2), or auto. */
+    /** The number of client threads: 1 (the sender polls between sends), 2 (a separate receiver thread), or auto. */
     @Param("auto")
     public String clientThreads;
 
-    /** So long an iteration waits for its last answers. */
+    /** The max time that an iteration waits for outstanding responses. */
     @Param("10s")
     public String deadline;
 
-    private TracedTrial trial;
-    private OutageCaller outages;
+    private TracedOpenLoopTrial trial;
+    private BlackoutScheduler outages;
 
     /**
-     * Opens both ends, and checks every byte of some messages.
+     * Opens client and server, and verifies the full payload of a few messages.
      *
-     * @param params says how long iterations are, so that room is made before them.
+     * @param params provides the iteration time, which is used to preallocate buffers.
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final OpenLoopTrial schedule = OpenLoopTrial.parse(rate, "constant", 1, clientThreads, deadline, 0);
-        trial = TracedTrial.open(
-                overLink(schedule.specFor(transport), Sends.EACH, messageBytes),
+        final OpenLoopParams schedule = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
+        trial = TracedOpenLoopTrial.open(
+                impairedSettings(schedule.specFor(transport), SendMode.EACH, messageBytes),
                 schedule,
-                OpenLoopTrial.longestIterationSeconds(params));
+                OpenLoopParams.maxIterationSeconds(params));
         final LinkClient link = trial.link().orElse(null);
         if (link == null) {
             trial.close();
-            throw TransportException.badRequest("a blackout needs a link and there is none: start it with ./fizeau run"
+            throw TransportException.badRequest("a blackout requires an emulated link: start it with ./fizeau run"
                     + " --impair ... --suites blackout");
         }
-        outages = new OutageCaller(link, BLACKOUT.parse(blackout));
+        outages = new BlackoutScheduler(link, BLACKOUT.parse(blackout));
     }
 
-    /**
-     * Starts the schedule anew, with a blackout in it.
-     *
-     * @param params says how long the iteration is.
-     */
+    /** Restarts the send schedule and schedules a blackout. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
         trial.beginIteration();
-        outages.callIn(Duration.ofMillis(params.getTime().convertTo(TimeUnit.MILLISECONDS) / BEGINS_AFTER));
+        outages.schedule(Duration.ofMillis(params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
     }
 
-    /** Waits for what is under way, and reckons how soon messages came again. */
+    /** Waits for in-flight messages and computes the recovery times. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final long[] answersNs = trial.finish();
-        final Blackout outage = outages.take();
-        final OutageRecovery recovery = OutageRecovery.of(answersNs, outage);
-        trial.leave(figures -> figures.with(List.of(
-                Figure.mean("blackout:lasted", (double) (outage.endsNs() - outage.beganNs()) / NS_PER_MS, "ms"),
-                Figure.mean(Metrics.FIRST_DELIVERY, ms(recovery.firstNs())),
-                Figure.mean(Metrics.RECOVERY_TIME, ms(recovery.recoveredNs())),
-                Figure.mean("blackout:earlierRate", recovery.earlierPerSecond(), "1/s"),
-                Figure.count("blackout:unrecovered", recovery.recoveredNs().isEmpty() ? 1 : 0))));
+        final long[] responseTimestampsNs = trial.finish();
+        final Blackout interval = outages.await();
+        final OutageRecovery recovery = OutageRecovery.of(responseTimestampsNs, interval);
+        trial.publish(metrics -> metrics.with(List.of(
+                SecondaryMetric.mean(
+                        "blackout:duration", (double) (interval.endNs() - interval.startNs()) / NS_PER_MS, "ms"),
+                SecondaryMetric.mean(Metrics.FIRST_DELIVERY, toMillis(recovery.firstDeliveryNs())),
+                SecondaryMetric.mean(Metrics.RECOVERY_TIME, toMillis(recovery.recoveryNs())),
+                SecondaryMetric.mean("blackout:priorRate", recovery.baselinePerSecond(), "1/s"),
+                SecondaryMetric.count(
+                        "blackout:unrecovered", recovery.recoveryNs().isEmpty() ? 1 : 0))));
     }
 
-    /** Checks every byte once more, and closes both ends. */
+    /** Verifies the full payload again, then closes client and server. */
     @TearDown(Level.Trial)
     public void close() {
         trial.close();
     }
 
-    /**
-     * One message: waits until it is due, and sends it.
-     *
-     * @return its sequence.
-     */
+    /** Sends one message at its intended send time and returns its sequence number. */
     @Benchmark
     public long streamed() {
         return trial.loop().sendNext();
     }
 
-    private static double ms(final OptionalLong ns) {
+    private static double toMillis(final OptionalLong ns) {
         return ns.isPresent() ? (double) ns.getAsLong() / NS_PER_MS : Double.NaN;
     }
 }

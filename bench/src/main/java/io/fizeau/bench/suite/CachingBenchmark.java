@@ -1,9 +1,9 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.jmh.Figure;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.suite.balance.BalancingResult;
+import io.fizeau.bench.suite.balance.CacheRatios;
 import io.fizeau.bench.suite.balance.ClientCache;
-import io.fizeau.bench.suite.balance.ClientCache.Shares;
-import io.fizeau.bench.suite.balance.Outcome;
 import io.fizeau.core.settings.Option;
 import java.time.Duration;
 import java.util.List;
@@ -18,12 +18,12 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What does a cache in the client save?
+ * Measures the effect of a client-side cache on latency and server load.
  *
- * <p>Requests come at random times, and ask for keys of which few are frequent. What the cache has, no server sees. Secondary rows:
- * {@code caching:hits}, the share of requests that the cache answers; {@code caching:stale}, the share of these answers that were no longer
- * true; {@code caching:load}, what is left for the servers of their load without a cache; and {@code balancing:mean} as
- * {@link BalancingBenchmark} has it.
+ * <p>Requests have Poisson arrivals and Zipf-distributed keys. Cache hits do not reach a server. Secondary results:
+ * {@code caching:hits} is the hit ratio, {@code caching:stale} the fraction of hits that were stale, and
+ * {@code caching:load} the remaining server utilisation. {@code balancing:mean} is defined as in
+ * {@link BalancingBenchmark}.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
@@ -31,40 +31,40 @@ import org.openjdk.jmh.annotations.Warmup;
 public class CachingBenchmark extends SimulatedServersParams {
     private static final int PERCENT = 100;
     private static final Option<Duration> EXPIRY =
-            Option.duration("expiry", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "how long an entry counts");
+            Option.duration("expiry", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "the TTL of an entry");
     private static final Option<Duration> CHANGE =
             Option.duration("change", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "how often a value changes");
 
-    /** The size of the cache, in per cent of the keys. */
+    /** The cache capacity, as a percentage of the keys. */
     @Param({"0", "1", "10"})
     public int cache;
 
-    /** How many keys there are. */
+    /** The number of keys. */
     @Param("5000")
     public int keys;
 
-    /** How uneven their frequencies are: the exponent of Zipf's law, 0 for equal ones. */
+    /** The Zipf exponent of the key distribution; 0 is uniform. */
     @Param("1.0")
     public double zipf;
 
-    /** For how long an entry counts; 0s for ever. */
+    /** The TTL of an entry; 0s disables expiry. */
     @Param({"0s", "100ms"})
     public String expiry;
 
-    /** How often each value changes at the servers. */
+    /** The interval between updates of each value at the servers. */
     @Param("1s")
     public String change;
 
-    /** The share of the time in which the servers would work without a cache. */
+    /** The server utilisation without a cache. */
     @Param("0.9")
     public double load;
 
-    private ClientCache entries;
+    private ClientCache clientCache;
 
     /** Starts the servers, and connects to each. */
     @Setup(Level.Trial)
     public void open() {
-        entries = new ClientCache(
+        clientCache = new ClientCache(
                 keys,
                 zipf,
                 (int) ((long) keys * cache / PERCENT),
@@ -72,36 +72,32 @@ public class CachingBenchmark extends SimulatedServersParams {
                 CHANGE.parse(change),
                 System.nanoTime());
         open("random", 1, 0, load, 1);
-        loop.use(entries);
+        loop.setCache(clientCache);
     }
 
-    /** Starts the schedule anew. The cache stays as it is. */
+    /** Restarts the schedule without clearing the cache. */
     @Setup(Level.Iteration)
     public void beginIteration() {
         begin();
-        entries.take();
+        clientCache.drainRatios();
     }
 
-    /** Waits for the answers that are missing. */
+    /** Waits for outstanding responses and publishes the metrics. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final Outcome outcome = loop.finish();
-        final Shares shares = entries.take();
-        leave(
+        final BalancingResult outcome = loop.finish();
+        final CacheRatios ratios = clientCache.drainRatios();
+        publishMetrics(
                 outcome,
                 List.of(
-                        Figure.mean("caching:hits", shares.hits(), "share"),
-                        Figure.mean("caching:stale", shares.stale(), "share"),
-                        Figure.mean("caching:load", load * (1 - shares.hits()), "share")));
+                        SecondaryMetric.mean("caching:hits", ratios.hitRatio(), "fraction"),
+                        SecondaryMetric.mean("caching:stale", ratios.staleRatio(), "fraction"),
+                        SecondaryMetric.mean("caching:load", load * (1 - ratios.hitRatio()), "fraction")));
     }
 
-    /**
-     * One request: waits until it is due, and sends it if the cache has no answer.
-     *
-     * @return its number.
-     */
+    /** Issues one request at its intended send time and returns its sequence number. Only cache misses are sent. */
     @Benchmark
     public long cached() {
-        return loop.next();
+        return loop.sendNext();
     }
 }

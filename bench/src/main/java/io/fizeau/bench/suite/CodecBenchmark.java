@@ -1,14 +1,15 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
 import io.fizeau.bench.fork.load.ClosedLoop;
-import io.fizeau.bench.fork.load.PartTimes;
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.fork.load.PayloadCodec;
+import io.fizeau.bench.fork.load.StageTimer;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.suite.codec.Codec;
 import io.fizeau.bench.suite.codec.Order;
 import io.fizeau.core.message.BenchmarkFrame;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.suite.Metrics;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -28,140 +29,146 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What does it cost to encode and decode a message, beside its transport?
+ * Measures the cost of encoding and decoding a message, compared with the cost of transporting it.
  *
- * <p>A client encodes an {@link Order}, sends it, and reads every field of the echo. After each iteration, the parts are timed as well, in
- * turn and each by itself: {@code codec:encode}, {@code codec:decode}, {@code codec:carry} (a round trip of ready
- * bytes, copied out) and {@code codec:whole}. No part is what is left of another. {@code codec:bytes} is the encoded length.
+ * <p>The client encodes an {@link Order}, sends it, and reads every field of the echo. After each iteration, these
+ * stages are timed separately and interleaved: {@code codec:encode}, {@code codec:decode}, {@code codec:transport} (a round
+ * trip of pre-encoded bytes, including the copy out) and {@code codec:roundTrip}. None is derived by subtraction.
+ * {@code codec:bytes} is the encoded length.
  */
 @State(Scope.Thread)
-public class CodecBenchmark extends BaseBenchmark.TrialEnds<ClosedTrial> {
-    /** Odd, so that each of the parts, which take turns, comes to all of them. */
-    private static final int ORDERS = 255;
+public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
+    /** Odd, so that each of the interleaved stages sees every order. */
+    private static final int ORDER_COUNT = 255;
 
     /** The name of a {@link Codec}. */
-    @Param({"by-hand", "sbe", "protobuf", "json", "kryo", "java"})
+    @Param({"hand-written", "sbe", "protobuf", "json", "kryo", "java"})
     public String codec;
 
     /** The transport's spec string. */
     @Param({"inproc", "tcp-nio"})
     public String transport;
 
-    private final Order[] orders = new Order[ORDERS];
-    private final UnsafeBuffer[] encoded = new UnsafeBuffer[ORDERS];
-    /** Outside the heap, as the messages of the loop. */
+    private final Order[] orders = new Order[ORDER_COUNT];
+    private final UnsafeBuffer[] encoded = new UnsafeBuffer[ORDER_COUNT];
+    /** Off-heap, like the loop's message buffers. */
     private final UnsafeBuffer scratch = new UnsafeBuffer(ByteBuffer.allocateDirect(4 << 10));
 
-    private final Content content = new Content();
-    private Codec coder;
+    private final EncodingPayload encodingPayload = new EncodingPayload();
+    private Codec codecInstance;
     private ClosedLoop loop;
     private double meanBytes;
-    private int next;
+    private int orderIndex;
 
-    /** Encodes some orders, and opens both ends. */
+    /** Pre-encodes the orders, and opens client and server. */
     @Setup(Level.Trial)
     public void open() {
-        coder = Codec.named(codec);
-        int longest = 0;
-        long sum = 0;
-        for (int i = 0; i < ORDERS; i++) {
+        codecInstance = Codec.named(codec);
+        int maxLength = 0;
+        long totalLength = 0;
+        for (int i = 0; i < ORDER_COUNT; i++) {
             orders[i] = Order.of(i);
-            final int length = coder.encode(orders[i], scratch, 0);
+            final int length = codecInstance.encode(orders[i], scratch, 0);
             encoded[i] = new UnsafeBuffer(new byte[length]);
             encoded[i].putBytes(0, scratch, 0, length);
-            longest = Math.max(longest, length);
-            sum += length;
+            maxLength = Math.max(maxLength, length);
+            totalLength += length;
         }
-        meanBytes = (double) sum / ORDERS;
-        final int messageBytes = BenchmarkFrame.HEADER_BYTES + Integer.BYTES + longest;
-        trial = ClosedTrial.open(settings(transport, Sends.EACH, messageBytes));
+        meanBytes = (double) totalLength / ORDER_COUNT;
+        final int messageBytes = BenchmarkFrame.HEADER_BYTES + Integer.BYTES + maxLength;
+        trial = ClosedLoopTrial.open(settings(transport, SendMode.EACH, messageBytes));
         loop = trial.loop();
     }
 
     @Override
     public void beginIteration() {
-        loop.carry(content);
+        loop.setPayload(encodingPayload);
         super.beginIteration();
     }
 
     @Override
     public void endIteration() {
-        trial.endIteration(this::timeParts);
+        trial.endIteration(this::timeStages);
     }
 
-    private List<Figure> timeParts() {
-        loop.begin(Check.SEQUENCE);
-        final ReadyBytes ready = new ReadyBytes();
-        // An echo after a pause takes longer. In this order, the pauses are as long as those of the benchmark.
-        final double[] ns = PartTimes.medianNs(
-                () -> encode(scratch, 0), () -> carried(ready), this::decodeReady, () -> carried(content));
-        loop.end();
+    private List<SecondaryMetric> timeStages() {
+        loop.begin(MessageCheck.SEQUENCE);
+        final PreEncodedPayload preEncoded = new PreEncodedPayload();
+        // An echo is slower after a pause. This order keeps the pauses as long as in the benchmark itself.
+        final double[] mediansNs = StageTimer.medianNs(
+                () -> encode(scratch, 0),
+                () -> roundTrip(preEncoded),
+                this::decodePreEncoded,
+                () -> roundTrip(encodingPayload));
+        loop.endPhase();
         return List.of(
-                Figure.mean(Metrics.ENCODE_TIME, ns[0]),
-                Figure.mean(Metrics.DECODE_TIME, ns[2]),
-                Figure.mean("codec:carry", ns[1], "ns"),
-                Figure.mean(Metrics.CODEC_ROUND_TRIP, ns[3]),
-                Figure.mean("codec:sum", (ns[0] + ns[1] + ns[2]) / ns[3], "share"),
-                Figure.mean("codec:bytes", meanBytes, "B"));
+                SecondaryMetric.mean(Metrics.ENCODE_TIME, mediansNs[0]),
+                SecondaryMetric.mean(Metrics.DECODE_TIME, mediansNs[2]),
+                SecondaryMetric.mean("codec:transport", mediansNs[1], "ns"),
+                SecondaryMetric.mean(Metrics.CODEC_ROUND_TRIP, mediansNs[3]),
+                SecondaryMetric.mean(
+                        "codec:sum", (mediansNs[0] + mediansNs[1] + mediansNs[2]) / mediansNs[3], "fraction"),
+                SecondaryMetric.mean("codec:bytes", meanBytes, "B"));
     }
 
-    private long carried(final ClosedLoop.Payload payload) {
-        loop.carry(payload);
+    private long roundTrip(final PayloadCodec payload) {
+        loop.setPayload(payload);
         return echoed();
     }
 
-    private int turn() {
-        next = next + 1 == ORDERS ? 0 : next + 1;
-        return next;
+    private int nextOrderIndex() {
+        orderIndex = orderIndex + 1 == ORDER_COUNT ? 0 : orderIndex + 1;
+        return orderIndex;
     }
 
-    /** {@return the length of the next order, now encoded} Compiled by itself, so that it costs the same wherever it is called. */
+    /** Encodes the next order and returns its length. Not inlined, so that its cost is the same at every call site. */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE)
     int encode(final MutableDirectBuffer buffer, final int offset) {
-        return coder.encode(orders[turn()], buffer, offset);
+        return codecInstance.encode(orders[nextOrderIndex()], buffer, offset);
     }
 
-    /** {@return a number that depends on all fields of an order} Compiled by itself as well. */
+    /** Decodes an order and returns a digest of all its fields. Not inlined, like {@link #encode}. */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE)
     long decode(final DirectBuffer buffer, final int length) {
-        return coder.digest(buffer, 0, length);
+        return codecInstance.digest(buffer, 0, length);
     }
 
-    private long decodeReady() {
-        final UnsafeBuffer order = encoded[turn()];
+    private long decodePreEncoded() {
+        final UnsafeBuffer order = encoded[nextOrderIndex()];
         return decode(order, order.capacity());
     }
 
-    /**
-     * One order there and back.
-     *
-     * @return a number that depends on all fields of the echo.
-     */
+    /** Runs one round trip of an order and returns a digest of all fields of the echo. */
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
     public long echoed() {
         loop.roundTrip();
-        return content.digest;
+        return encodingPayload.digest;
     }
 
-    /** Sends the last order once more, as it is. The receiver reads every byte, which first has to come from the other processor. */
-    private final class ReadyBytes implements ClosedLoop.Payload {
-        private final byte[] read = new byte[scratch.capacity()];
+    /**
+     * Resends the last encoded order. The receiver reads every byte, which includes the cross-core cache line
+     * transfers.
+     */
+    private final class PreEncodedPayload implements PayloadCodec {
+        private final byte[] copy = new byte[scratch.capacity()];
 
         @Override
         public void write(final MutableDirectBuffer message, final int offset) {
-            // It is still there.
+            // The buffer still holds the previous order.
         }
 
         @Override
-        public void read(final DirectBuffer answer, final int offset) {
-            answer.getBytes(offset + Integer.BYTES, read, 0, answer.getInt(offset));
+        public void read(final DirectBuffer response, final int offset) {
+            response.getBytes(offset + Integer.BYTES, copy, 0, response.getInt(offset));
         }
     }
 
-    /** Encodes into the message, and decodes a copy of the echo: where it lies, reading waits for the other processor. */
-    private final class Content implements ClosedLoop.Payload {
+    /**
+     * Encodes into the message and decodes a copy of the echo. Decoding in place would include cross-core cache misses.
+     */
+    private final class EncodingPayload implements PayloadCodec {
         private final UnsafeBuffer copy = new UnsafeBuffer(new byte[scratch.capacity()]);
         private long digest;
 
@@ -171,9 +178,9 @@ public class CodecBenchmark extends BaseBenchmark.TrialEnds<ClosedTrial> {
         }
 
         @Override
-        public void read(final DirectBuffer answer, final int offset) {
-            final int length = answer.getInt(offset);
-            answer.getBytes(offset + Integer.BYTES, copy, 0, length);
+        public void read(final DirectBuffer response, final int offset) {
+            final int length = response.getInt(offset);
+            response.getBytes(offset + Integer.BYTES, copy, 0, length);
             digest = decode(copy, length);
         }
     }

@@ -3,20 +3,20 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
-import io.fizeau.bench.fork.load.CreditedStream;
-import io.fizeau.bench.fork.load.PartTimes;
-import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
+import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.fork.load.SampleData;
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.fork.load.StageTimer;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.TransportSpec.SpecPart;
+import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.layer.BatchLayer;
@@ -41,42 +41,44 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * On which links does compression pay?
+ * Finds the link bandwidth below which compression increases throughput.
  *
- * <p>The score is how many messages a second arrive over the link of the row, compressed on their way. After each measured iteration, the link
- * gets other bandwidths, until one is found at which the same transport carries as much without its layers: {@code compression:breakEven},
- * in Mbit/s. {@code compression:computed} is what the layers' own speed predicts: a stream pays on links that are slower than the slower
- * one of compressing and decompressing. {@code compression:single} is the bandwidth below which one message arrives sooner: where
- * size (1 - 1/ratio) / bandwidth is more than both times together. {@code compression:ratio} is payload to bytes on the link, with all headers.
+ * <p>The score is the throughput of compressed messages over the row's link. After each measurement iteration, the
+ * benchmark searches for the bandwidth at which the transport has the same throughput without its layers:
+ * {@code compression:breakEven}, in Mbit/s. {@code compression:predictedBreakEven} is the prediction from the layers' own speed:
+ * the lower of the compression and decompression rates. {@code compression:latencyBreakEven} is the bandwidth below which
+ * compression reduces the latency of a single message, that is, where size * (1 - 1/ratio) / bandwidth exceeds the sum
+ * of compression and decompression time. {@code compression:ratio} is the ratio of payload bytes to wire bytes,
+ * including all headers.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 1, time = 1)
-public class CompressionBenchmark extends BaseBenchmark.Ends {
-    /** As many as a power of two. */
-    private static final int CONTENTS = 64;
+public class CompressionBenchmark extends ClientServerBenchmark {
+    /** Must be a power of two. */
+    private static final int PAYLOAD_COUNT = 64;
 
-    private static final double BITS_A_BYTE = 8;
-    /** Bits in a nanosecond are gigabits in a second. */
+    private static final double BITS_PER_BYTE = 8;
+    /** Converts bits per nanosecond (Gbit/s) to Mbit/s. */
     private static final double MBIT_PER_GBIT = 1_000;
 
-    private static final double MOST_MBIT = 10_000;
-    private static final double STEP = 1.3;
-    private static final int MOST_STEPS = 12;
-    private static final double UNDER_WAY_SECONDS = 0.02;
-    private static final double TRIAL_SECONDS = 0.15;
-    private static final long LEAST_QUEUE_BYTES = 64 << 10;
-    private static final int LEAST_UNDER_WAY = 4;
-    private static final int LEAST_MESSAGES = 60;
+    private static final double MAX_MBIT = 10_000;
+    private static final double SEARCH_STEP_FACTOR = 1.3;
+    private static final int MAX_SEARCH_STEPS = 12;
+    private static final double IN_FLIGHT_SECONDS = 0.02;
+    private static final double PROBE_SECONDS = 0.15;
+    private static final long MIN_QUEUE_BYTES = 64 << 10;
+    private static final int MIN_IN_FLIGHT = 4;
+    private static final int MIN_MESSAGES = 60;
 
-    /** Of a layer for a message that does not shrink. */
-    private static final int LEAST_ROOM = 1 << 10;
+    /** Space for a layer's overhead on incompressible messages. */
+    private static final int HEADROOM_BYTES = 1 << 10;
 
-    /** The transport's spec string, with the layers that compress. */
+    /** The transport's spec string, including the compression layers. */
     @Param({"tcp-nio+lz4", "tcp-nio+zstd", "tcp-nio+zstd?level=15", "tcp-nio+deflate"})
     public String transport;
 
-    /** What is sent: text, ticks, or a number for data that shrinks to that part; see {@link SampleData}. */
+    /** The payload: text, ticks, or a number for data with that compression ratio; see {@link SampleData}. */
     @Param({"text", "ticks", "4"})
     public String data;
 
@@ -84,181 +86,176 @@ public class CompressionBenchmark extends BaseBenchmark.Ends {
     @Param("8192")
     public int messageBytes;
 
-    /** What the link does while the score is measured. */
+    /** The link impairment while the score is measured. */
     @Param("none")
     public String impair;
 
-    /** TCP's congestion control: reno, cubic, bbr, or host for what this host has. */
+    /** The TCP congestion control: reno, cubic, bbr, or host for the host's default. */
     @Param(WireProtocol.HOST)
     public String congestion;
 
-    private BenchmarkFixture plainEnds;
-    private CreditedStream plain;
-    private BenchmarkFixture ends;
-    private CreditedStream compressed;
+    private BenchmarkFixture plainFixture;
+    private CreditBasedStream plain;
+    private BenchmarkFixture fixture;
+    private CreditBasedStream compressed;
     private LinkClient link;
 
-    /** Opens both ends twice, with the layers and without. */
+    /** Opens two client/server pairs, with and without the layers. */
     @Setup(Level.Trial)
     public void open() {
         final ConfiguredTransport bare = Transports.installed()
-                .bare(Transports.installed().resolve(transport))
-                .orElseThrow(() -> TransportException.badRequest(
-                        "transport=" + transport + " compresses nothing: add a layer, such as " + transport + "+lz4"));
-        plainEnds = open(bare.spec().text());
+                .baselineOf(Transports.installed().resolve(transport))
+                .orElseThrow(() -> TransportException.badRequest("transport=" + transport
+                        + " has no compression layer: add one, such as " + transport + "+lz4"));
+        plainFixture = open(bare.spec().text());
         try {
-            ends = open(transport);
-            link = ends.link()
+            fixture = open(transport);
+            link = fixture.link()
                     .orElseThrow(() -> TransportException.badRequest("compression is measured over links of different"
                             + " bandwidth: start it with ./fizeau run --suites compression"));
-            plain = plainEnds.connectStream();
-            compressed = ends.connectStream();
+            plain = plainFixture.connectStream();
+            compressed = fixture.connectStream();
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
         }
-        plain.carry(contents(data, messageBytes));
-        compressed.carry(contents(data, messageBytes));
+        plain.setContents(payloads(data, messageBytes));
+        compressed.setContents(payloads(data, messageBytes));
     }
 
-    private static List<byte[]> contents(final String data, final int bytes) {
-        return IntStream.range(0, CONTENTS)
+    private static List<byte[]> payloads(final String data, final int bytes) {
+        return IntStream.range(0, PAYLOAD_COUNT)
                 .mapToObj(seed -> SampleData.of(data, bytes, seed))
                 .toList();
     }
 
     private BenchmarkFixture open(final String spec) {
-        return new BenchmarkFixture(settings(spec, Sends.GATHERED, messageBytes)
-                .over(TrialImpairment.parse(impair, congestion, WireProtocol.HOST)));
+        return new BenchmarkFixture(settings(spec, SendMode.BATCHED, messageBytes)
+                .withImpairment(TrialImpairment.parse(impair, congestion, WireProtocol.HOST)));
     }
 
-    /** Starts to count anew. */
+    /** Resets the counters. */
     @Setup(Level.Iteration)
     public void beginIteration() {
-        ends.warmUpInOnePhase(() -> compressed.begin(Check.SEQUENCE), this::oneWay, compressed::end);
-        compressed.begin(Check.SEQUENCE);
-        ends.protocol().begin();
-        ends.beginIteration();
+        fixture.warmUpInOnePhase(() -> compressed.begin(MessageCheck.SEQUENCE), this::oneWay, compressed::endPhase);
+        compressed.begin(MessageCheck.SEQUENCE);
+        fixture.protocolCounters().begin();
+        fixture.beginIteration();
     }
 
-    /**
-     * Waits for what is under way, and looks for the bandwidth at which both carry as much.
-     *
-     * @param params says whether the iteration counts.
-     */
+    /** Waits for in-flight messages and, in measurement iterations, searches for the break-even bandwidth. */
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams params) {
-        final PhaseCounts counts = compressed.end();
-        ends.endMessages();
-        final List<Figure> cost = ends.cost(counts.arrived(), Double.NaN);
-        final double ratio =
-                (double) counts.arrived() * messageBytes / ends.protocol().end().wireBytes();
+        final PhaseCounts counts = compressed.endPhase();
+        fixture.stopMeter();
+        final List<SecondaryMetric> cost = fixture.costMetrics(counts.received(), Double.NaN);
+        final double ratio = (double) counts.received()
+                * messageBytes
+                / fixture.protocolCounters().end().wireBytes();
         final LayerTimes times = LayerTimes.measure(Transports.installed().resolve(transport), data, messageBytes);
-        final double computed = mbit(messageBytes, Math.max(times.inNs, times.outNs));
-        final double breakEven = params.getType() == IterationType.MEASUREMENT ? search(computed) : Double.NaN;
+        final double predictedMbit = toMbitPerSecond(messageBytes, Math.max(times.compressNs, times.decompressNs));
+        final double breakEven =
+                params.getType() == IterationType.MEASUREMENT ? findBreakEvenMbit(predictedMbit) : Double.NaN;
         link.apply(Impairment.parse(impair));
-        LatencyFigures.ofCost(cost)
+        IterationMetrics.ofCost(cost)
                 .with(List.of(
-                        Figure.mean(Metrics.COMPRESSION_RATIO, ratio),
-                        Figure.mean(Metrics.COMPRESS_TIME, times.inNs),
-                        Figure.mean(Metrics.DECOMPRESS_TIME, times.outNs),
-                        Figure.mean("compression:computed", computed, "Mbit/s"),
-                        Figure.mean(
-                                "compression:single",
-                                mbit(messageBytes * (1 - 1 / ratio), times.inNs + times.outNs),
+                        SecondaryMetric.mean(Metrics.COMPRESSION_RATIO, ratio),
+                        SecondaryMetric.mean(Metrics.COMPRESS_TIME, times.compressNs),
+                        SecondaryMetric.mean(Metrics.DECOMPRESS_TIME, times.decompressNs),
+                        SecondaryMetric.mean("compression:predictedBreakEven", predictedMbit, "Mbit/s"),
+                        SecondaryMetric.mean(
+                                "compression:latencyBreakEven",
+                                toMbitPerSecond(messageBytes * (1 - 1 / ratio), times.compressNs + times.decompressNs),
                                 "Mbit/s"),
-                        Figure.mean(Metrics.BREAK_EVEN, breakEven)))
-                .leave();
-        ends.endIteration();
+                        SecondaryMetric.mean(Metrics.BREAK_EVEN, breakEven)))
+                .publish();
+        fixture.endIteration();
     }
 
-    private static double mbit(final double bytes, final double ns) {
-        return bytes * BITS_A_BYTE * MBIT_PER_GBIT / ns;
+    private static double toMbitPerSecond(final double bytes, final double ns) {
+        return bytes * BITS_PER_BYTE * MBIT_PER_GBIT / ns;
     }
 
-    /** Closes all ends. */
+    /** Closes both client/server pairs. */
     @TearDown(Level.Trial)
     public void close() {
-        if (ends != null) {
-            ends.close();
+        if (fixture != null) {
+            fixture.close();
         }
-        plainEnds.close();
+        plainFixture.close();
     }
 
-    /**
-     * Messages one way until one more has arrived.
-     *
-     * @return how many have arrived in this iteration.
-     */
+    /** Sends until one more message is acknowledged. Returns the number received in this iteration. */
     @Benchmark
     public long oneWay() {
         return compressed.advance(1);
     }
 
     /**
-     * {@return the bandwidth in Mbit/s at which both streams carry as much, at most 10,000; NaN if there is none near}
+     * Returns the bandwidth in Mbit/s at which both streams have equal throughput, capped at 10,000, or NaN if the
+     * search finds none.
      *
-     * @param predicted where to begin.
+     * @param predicted the starting point of the search, in Mbit/s.
      */
-    private double search(final double predicted) {
-        double mbit = Math.min(MOST_MBIT, predicted);
-        double gain = gain(mbit);
-        final double step = gain > 1 ? STEP : 1 / STEP;
-        for (int i = 0; i < MOST_STEPS && (step < 1 || mbit < MOST_MBIT); i++) {
+    private double findBreakEvenMbit(final double predicted) {
+        double mbit = Math.min(MAX_MBIT, predicted);
+        double speedup = speedup(mbit);
+        final double step = speedup > 1 ? SEARCH_STEP_FACTOR : 1 / SEARCH_STEP_FACTOR;
+        for (int i = 0; i < MAX_SEARCH_STEPS && (step < 1 || mbit < MAX_MBIT); i++) {
             final double next = mbit * step;
-            final double nextGain = gain(next);
-            if (gain > 1 != nextGain > 1) {
-                return mbit * Math.pow(step, Math.log(gain) / Math.log(gain / nextGain));
+            final double nextSpeedup = speedup(next);
+            if (speedup > 1 != nextSpeedup > 1) {
+                return mbit * Math.pow(step, Math.log(speedup) / Math.log(speedup / nextSpeedup));
             }
             mbit = next;
-            gain = nextGain;
+            speedup = nextSpeedup;
         }
-        return gain > 1 ? MOST_MBIT : Double.NaN;
+        return speedup > 1 ? MAX_MBIT : Double.NaN;
     }
 
-    /** How much more is carried with the layers than without. */
-    private double gain(final double mbit) {
-        final double bytesPerSecond = mbit * 1e6 / BITS_A_BYTE;
-        final long queueBytes = Math.max(LEAST_QUEUE_BYTES, (long) (bytesPerSecond * UNDER_WAY_SECONDS));
+    /** Returns the ratio of compressed to uncompressed throughput at the given bandwidth. */
+    private double speedup(final double mbit) {
+        final double bytesPerSecond = mbit * 1e6 / BITS_PER_BYTE;
+        final long queueBytes = Math.max(MIN_QUEUE_BYTES, (long) (bytesPerSecond * IN_FLIGHT_SECONDS));
         link.apply(Impairment.parse("rate=" + (long) (mbit * 1e6) + "bit:queue=" + queueBytes));
         final double messagesPerSecond = bytesPerSecond / messageBytes;
-        return rate(compressed, messagesPerSecond) / rate(plain, messagesPerSecond);
+        return measureThroughput(compressed, messagesPerSecond) / measureThroughput(plain, messagesPerSecond);
     }
 
-    private static double rate(final CreditedStream stream, final double messagesPerSecond) {
-        final int underWay = Math.max(LEAST_UNDER_WAY, (int) (messagesPerSecond * UNDER_WAY_SECONDS));
-        final int messages = Math.max(LEAST_MESSAGES, (int) (messagesPerSecond * TRIAL_SECONDS));
-        stream.limitWindow(underWay);
-        stream.begin(Check.SEQUENCE);
-        stream.advance(underWay);
+    private static double measureThroughput(final CreditBasedStream stream, final double messagesPerSecond) {
+        final int inFlight = Math.max(MIN_IN_FLIGHT, (int) (messagesPerSecond * IN_FLIGHT_SECONDS));
+        final int messages = Math.max(MIN_MESSAGES, (int) (messagesPerSecond * PROBE_SECONDS));
+        stream.limitWindow(inFlight);
+        stream.begin(MessageCheck.SEQUENCE);
+        stream.advance(inFlight);
         final long startNs = System.nanoTime();
         stream.advance(messages);
-        final long tookNs = System.nanoTime() - startNs;
-        stream.end();
-        return (double) messages / tookNs;
+        final long elapsedNs = System.nanoTime() - startNs;
+        stream.endPhase();
+        return (double) messages / elapsedNs;
     }
 
     /**
-     * How fast the layers are by themselves.
+     * The time per message of the layers in isolation.
      *
-     * @param inNs to compress a message.
-     * @param outNs to decompress it.
+     * @param compressNs the compression time.
+     * @param decompressNs the decompression time.
      */
-    private record LayerTimes(double inNs, double outNs) {
+    private record LayerTimes(double compressNs, double decompressNs) {
         static LayerTimes measure(final ConfiguredTransport transport, final String data, final int messageBytes) {
-            final int bytes = bytesTogether(transport, messageBytes);
+            final int bytes = batchBytes(transport, messageBytes);
             final List<Transform> layers = transforms(transport);
             try {
-                final LayerTimes times = measure(layers, contents(data, bytes), bytes);
-                final double share = (double) messageBytes / bytes;
-                return new LayerTimes(times.inNs * share, times.outNs * share);
+                final LayerTimes times = measure(layers, payloads(data, bytes), bytes);
+                final double fraction = (double) messageBytes / bytes;
+                return new LayerTimes(times.compressNs * fraction, times.decompressNs * fraction);
             } finally {
                 layers.forEach(Transform::close);
             }
         }
 
-        /** {@return how long a message is once a layer has put several together} */
-        private static int bytesTogether(final ConfiguredTransport transport, final int messageBytes) {
+        /** Returns the batch size if the transport has a batch layer, otherwise the message size. */
+        private static int batchBytes(final ConfiguredTransport transport, final int messageBytes) {
             for (final SpecPart part : transport.spec().layers()) {
                 if (Transports.installed().layers().get(part.name()) instanceof BatchLayer layer) {
                     return Settings.of(part.name(), layer.options(), part.options())
@@ -268,7 +265,7 @@ public class CompressionBenchmark extends BaseBenchmark.Ends {
             return messageBytes;
         }
 
-        /** In the order of a message on its way out. */
+        /** Returns the transforms in send order. */
         private static List<Transform> transforms(final ConfiguredTransport transport) {
             final List<Transform> transforms = new ArrayList<>();
             for (final SpecPart part : transport.spec().layers()) {
@@ -282,27 +279,27 @@ public class CompressionBenchmark extends BaseBenchmark.Ends {
         }
 
         private static LayerTimes measure(
-                final List<Transform> layers, final List<byte[]> contents, final int messageBytes) {
-            UnsafeBuffer[] messages = contents.stream().map(UnsafeBuffer::new).toArray(UnsafeBuffer[]::new);
-            final UnsafeBuffer target = new UnsafeBuffer(new byte[2 * messageBytes + LEAST_ROOM]);
-            final DirectBuffer opened = new UnsafeBuffer(new byte[0]);
-            double inNs = 0;
-            double outNs = 0;
+                final List<Transform> layers, final List<byte[]> payloads, final int messageBytes) {
+            UnsafeBuffer[] messages = payloads.stream().map(UnsafeBuffer::new).toArray(UnsafeBuffer[]::new);
+            final UnsafeBuffer target = new UnsafeBuffer(new byte[2 * messageBytes + HEADROOM_BYTES]);
+            final DirectBuffer decoded = new UnsafeBuffer(new byte[0]);
+            double compressNs = 0;
+            double decompressNs = 0;
             for (final Transform layer : layers) {
-                final UnsafeBuffer[] before = messages;
-                final UnsafeBuffer[] after = new UnsafeBuffer[before.length];
-                for (int i = 0; i < before.length; i++) {
-                    after[i] = new UnsafeBuffer(Arrays.copyOf(target.byteArray(), encode(layer, before[i], target)));
+                final UnsafeBuffer[] inputs = messages;
+                final UnsafeBuffer[] outputs = new UnsafeBuffer[inputs.length];
+                for (int i = 0; i < inputs.length; i++) {
+                    outputs[i] = new UnsafeBuffer(Arrays.copyOf(target.byteArray(), encode(layer, inputs[i], target)));
                 }
                 final int[] next = new int[2];
-                final double[] timesNs = PartTimes.medianNs(
-                        () -> encode(layer, before[next[0]++ & CONTENTS - 1], target),
-                        () -> decode(layer, after[next[1]++ & CONTENTS - 1], opened));
-                inNs += timesNs[0];
-                outNs += timesNs[1];
-                messages = after;
+                final double[] timesNs = StageTimer.medianNs(
+                        () -> encode(layer, inputs[next[0]++ & PAYLOAD_COUNT - 1], target),
+                        () -> decode(layer, outputs[next[1]++ & PAYLOAD_COUNT - 1], decoded));
+                compressNs += timesNs[0];
+                decompressNs += timesNs[1];
+                messages = outputs;
             }
-            return new LayerTimes(inNs, outNs);
+            return new LayerTimes(compressNs, decompressNs);
         }
 
         private static int encode(final Transform layer, final DirectBuffer message, final UnsafeBuffer target) {
@@ -311,9 +308,9 @@ public class CompressionBenchmark extends BaseBenchmark.Ends {
             return length;
         }
 
-        private static int decode(final Transform layer, final DirectBuffer encoded, final DirectBuffer opened) {
-            layer.decode(encoded, 0, encoded.capacity(), opened);
-            return opened.capacity();
+        private static int decode(final Transform layer, final DirectBuffer encoded, final DirectBuffer decoded) {
+            layer.decode(encoded, 0, encoded.capacity(), decoded);
+            return decoded.capacity();
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.ConnectionSetupTrial;
 import io.fizeau.bench.fork.fixture.EchoTrial;
-import io.fizeau.bench.fork.fixture.ManyParams;
-import io.fizeau.bench.fork.fixture.ManyParams.FanOutTrial;
-import io.fizeau.bench.fork.fixture.ManyParams.SetUpTrial;
+import io.fizeau.bench.fork.fixture.FanOutTrial;
+import io.fizeau.bench.fork.fixture.MultiConnectionParams;
 import io.fizeau.bench.fork.fixture.Trial;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -19,30 +19,30 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What does a connection cost: to make one, to have many, and to serve all of them at once?
+ * Measures the cost of establishing connections, holding many, and serving all of them concurrently.
  *
- * <p>Four questions. {@link #setUp}: how long until a new connection has brought back its first answer? {@link #handshakes}: how many new
- * connections a second does a server take? {@link #echoed}: with one to ten thousand connections that each wait for their answer, how
- * many messages a second, how long does each wait, and how much memory does a connection take at either end? {@link #fannedOut}: how
- * long until a message of one server is at all receivers? The threading model is the transport's: one selector, a thread for each
- * connection, virtual threads.
+ * <p>{@link #setUp} measures the time from connect to the first response. {@link #handshakes} measures new connections
+ * per second. {@link #echoed} measures throughput, latency and per-connection memory on both sides, with 1 to 10,000
+ * connections in a closed loop each. {@link #fanOut} measures the time until a message reaches all receivers. The
+ * transport determines the threading model: one selector, a thread per connection, or virtual threads.
  *
- * <p>The baseline of {@code echoed} is one connection. Where the measuring thread drives the transport ({@code tcp-nio}, {@code uds}, {@code
- * tls-nio}), that is the loop of {@link RoundTripBenchmark}. Where each connection needs a thread that polls it ({@code tcp-blocking}, with
- * virtual threads too, {@code tls-blocking}), all benchmarks here but {@link #setUp} open the transport with {@code driving=own}: a thread of
- * the transport's takes each answer and sends the next message, while {@code echoed} itself looks every 200 us. Such a row with one
- * connection is not the loop of {@code RoundTripBenchmark}, in which the measuring thread itself sits in the read.
+ * <p>The baseline of {@code echoed} is a single connection. For caller-driven transports ({@code tcp-nio}, {@code uds},
+ * {@code tls-nio}), it equals the loop of {@link RoundTripBenchmark}. For transports that need a thread per connection
+ * ({@code tcp-blocking}, also with virtual threads, and {@code tls-blocking}), all benchmarks except {@link #setUp} use
+ * {@code threading=internal}: a transport thread receives each response and sends the next request, and {@code echoed}
+ * checks progress every 200 us. Such a row differs from {@code RoundTripBenchmark} even with one connection, because
+ * there the measuring thread itself blocks in the read.
  */
 public class ConnectionBenchmark extends BaseBenchmark {
-    private static final int MESSAGES = 500;
+    private static final int BATCH_SIZE = 500;
 
     /**
-     * The parameters of all four.
+     * The parameters shared by all four benchmarks.
      *
-     * @param <T> the kind of trial.
+     * @param <T> the trial type.
      */
     @State(Scope.Thread)
-    public abstract static class ConnectionEnds<T extends Trial> extends BaseBenchmark.TrialEnds<T> {
+    public abstract static class ConnectionBenchmarkState<T extends Trial> extends TrialBenchmark<T> {
         /** The transport's spec string. */
         @Param({"tcp-nio", "tcp-blocking", "tcp-blocking?threads=virtual", "uds", "tls-nio", "tls-blocking"})
         public String transport;
@@ -52,114 +52,114 @@ public class ConnectionBenchmark extends BaseBenchmark {
         public int messageBytes;
     }
 
-    /** New connections, one after the other. */
+    /** The state for opening connections sequentially. */
     @State(Scope.Thread)
-    public static class OneByOne extends ConnectionEnds<SetUpTrial> {
-        /** Opens both ends. */
+    public static class SequentialConnectState extends ConnectionBenchmarkState<ConnectionSetupTrial> {
+        /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
-            // As a program would that makes one: the blocking connect and read of a blocking transport are the
-            // caller's.
-            trial = SetUpTrial.open(settings(transport, Sends.EACH, messageBytes), 1);
+            // As in a single-connection application, the calling thread performs a blocking transport's connect and
+            // read.
+            trial = ConnectionSetupTrial.open(settings(transport, SendMode.EACH, messageBytes), 1);
         }
     }
 
-    /** New connections, many at once. */
+    /** The state for opening connections concurrently. */
     @State(Scope.Thread)
-    public static class AtOnce extends ConnectionEnds<SetUpTrial> {
-        /** How many connections are being made at once. */
+    public static class ConcurrentConnectState extends ConnectionBenchmarkState<ConnectionSetupTrial> {
+        /** The number of concurrent connection attempts. */
         @Param("64")
-        public int underWay;
+        public int inFlight;
 
-        /** Opens both ends. */
+        /** Opens client and server. */
         @Setup(Level.Trial)
         public void open() {
-            trial = SetUpTrial.open(settings(ManyParams.specFor(transport), Sends.EACH, messageBytes), underWay);
+            trial = ConnectionSetupTrial.open(
+                    settings(MultiConnectionParams.specFor(transport), SendMode.EACH, messageBytes), inFlight);
         }
     }
 
-    /** Connections that are there, with a message under way on each. */
+    /** The state for established connections with one message in flight on each. */
     @State(Scope.Thread)
-    public static class Echoing extends ConnectionEnds<EchoTrial> {
-        /** How many connections. */
+    public static class MultiConnectionEchoState extends ConnectionBenchmarkState<EchoTrial> {
+        /** The number of connections. */
         @Param({"1", "100", "1000", "10000"})
         public int connections;
 
-        /** How many client threads share them, each with a node of its own. */
+        /** The number of client threads that share the connections. Each has its own node. */
         @Param("1")
         public int clientThreads;
 
-        /** Opens both ends, and checks every byte of some messages on each connection. */
+        /** Opens client and server, and verifies the full payload of a few messages on each connection. */
         @Setup(Level.Trial)
         public void open() {
             trial = EchoTrial.open(
-                    settings(ManyParams.specFor(transport), Sends.EACH, messageBytes), connections, clientThreads);
+                    settings(MultiConnectionParams.specFor(transport), SendMode.EACH, messageBytes),
+                    connections,
+                    clientThreads);
         }
     }
 
-    /** One server and its receivers. */
+    /** The state for one server and its receivers. */
     @State(Scope.Thread)
-    public static class ToAll extends ConnectionEnds<FanOutTrial> {
-        /** How many connections get each message. */
+    public static class FanOutState extends ConnectionBenchmarkState<FanOutTrial> {
+        /** The number of connections that receive each message. */
         @Param("100")
         public int receivers;
 
-        /** Opens both ends, and checks every byte of some messages. */
+        /** Opens client and server, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            trial = FanOutTrial.open(settings(ManyParams.specFor(transport), Sends.EACH, messageBytes), receivers);
+            trial = FanOutTrial.open(
+                    settings(MultiConnectionParams.specFor(transport), SendMode.EACH, messageBytes), receivers);
         }
     }
 
     /**
-     * A connection is made, brings back one answer, and is closed. The score is of all of it; the secondary rows {@code service} are from
-     * the call of connect to the answer, {@code opened} to when it was open at this end.
+     * Connects, completes one round trip, and closes. The score covers all three. The secondary result {@code service}
+     * is the time from connect to the response, and {@code opened} the time until the client side is open.
      *
-     * @param connections the ends.
-     * @return how many there were.
+     * @return the number of completed connections.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long setUp(final OneByOne connections) {
-        return connections.trial.advance(1);
+    public long setUp(final SequentialConnectState state) {
+        return state.trial.advance(1);
     }
 
     /**
-     * A new connection that has brought back its first answer, many being made at once.
+     * Completes one of many concurrent connection attempts, including its first round trip.
      *
-     * @param connections the ends.
-     * @return how many there were.
+     * @return the number of completed connections.
      */
     @Benchmark
-    public long handshakes(final AtOnce connections) {
-        return connections.trial.advance(1);
+    public long handshakes(final ConcurrentConnectState state) {
+        return state.trial.advance(1);
     }
 
     /**
-     * Messages that are back, over all connections. The secondary rows {@code service} are how long each took, {@code memory} what a
-     * connection holds at either end.
+     * Waits for a batch of responses across all connections. The secondary result {@code service} is the round-trip
+     * time, and {@code memory} the memory per connection on each side.
      *
-     * @param connections the ends.
-     * @return how many all calls of this iteration have waited for.
+     * @return the number of responses awaited in this iteration.
      */
     @Benchmark
-    @OperationsPerInvocation(MESSAGES)
-    public long echoed(final Echoing connections) {
-        return connections.trial.advance(MESSAGES);
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long echoed(final MultiConnectionEchoState state) {
+        return state.trial.advance(BATCH_SIZE);
     }
 
     /**
-     * A message goes to the server, and from there to all receivers. The secondary rows {@code service} are until the last copy is here,
-     * {@code copy} until each is.
+     * Sends a message that the server fans out to all receivers. The secondary result {@code service} is the latency of
+     * the last copy, and {@code copy} that of each copy.
      *
-     * @param connections the ends.
-     * @return the message's sequence.
+     * @return the sequence number.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long fannedOut(final ToAll connections) {
-        return connections.trial.publish();
+    public long fanOut(final FanOutState state) {
+        return state.trial.publish();
     }
 }

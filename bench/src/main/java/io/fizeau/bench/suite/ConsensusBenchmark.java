@@ -1,10 +1,10 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
+import io.fizeau.bench.fork.fixture.StreamTrial;
 import io.fizeau.bench.fork.fixture.Trial;
-import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
-import io.fizeau.bench.fork.fixture.Trial.StreamTrial;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -18,21 +18,22 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What does agreement cost? The server is a group, and answers a message when a majority of its members holds it.
+ * Measures the cost of consensus. The server is a cluster that responds once a quorum has replicated the message.
  *
- * <p>The loops are those of {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same transport without a group:
- * {@code fizeau run} measures both in each round. {@code +copies} sends the messages of a group without its protocol.
+ * <p>The loops are those of {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
+ * transport without a cluster; {@code fizeau run} measures both in each round. {@code +copies} reproduces a cluster's
+ * message flow without its protocol.
  */
 public class ConsensusBenchmark extends BaseBenchmark {
-    private static final int BATCH = 100;
+    private static final int BATCH_SIZE = 100;
 
     /**
-     * The parameters of both loops.
+     * The parameters shared by both benchmarks.
      *
-     * @param <T> the kind of trial.
+     * @param <T> the trial type.
      */
     @State(Scope.Thread)
-    public abstract static class GroupEnds<T extends Trial> extends BaseBenchmark.TrialEnds<T> {
+    public abstract static class ConsensusBenchmarkState<T extends Trial> extends TrialBenchmark<T> {
         /** The transport's spec string, with the protocol as a layer. */
         @Param({"tcp-nio+raft", "tcp-nio+multi-paxos", "tcp-nio+microraft", "tcp-nio+copies", "aeron-udp+raft"})
         public String transport;
@@ -42,54 +43,50 @@ public class ConsensusBenchmark extends BaseBenchmark {
         public int messageBytes;
     }
 
-    /** One command under way. */
+    /** The state for one command in flight. */
     @State(Scope.Thread)
-    public static class OneCommand extends GroupEnds<ClosedTrial> {
-        /** Opens both ends, and checks every byte of some messages. */
+    public static class CommitLatencyState extends ConsensusBenchmarkState<ClosedLoopTrial> {
+        /** Opens client and cluster, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            trial = ClosedTrial.open(settings(transport, Sends.EACH, messageBytes));
+            trial = ClosedLoopTrial.open(settings(transport, SendMode.EACH, messageBytes));
         }
     }
 
-    /** As many commands as the group takes; over a bad link 32 at a time. */
+    /** The state for as many commands in flight as the cluster accepts, or 32 over an impaired link. */
     @State(Scope.Thread)
-    public static class ManyCommands extends GroupEnds<StreamTrial> {
-        /** A bad link carries some ten thousand packets per second, and a command takes several. */
-        private static final int MOST_OVER_LINK = 32;
+    public static class CommitThroughputState extends ConsensusBenchmarkState<StreamTrial> {
+        /** An emulated link forwards tens of thousands of packets per second, and each command needs several. */
+        private static final int MAX_IN_FLIGHT_OVER_LINK = 32;
 
-        /** Opens both ends, and checks every byte of some messages. */
+        /** Opens client and cluster, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            trial = StreamTrial.open(settings(transport, Sends.GATHERED, messageBytes));
-            if (BenchProperties.read().link().isPresent()) {
-                trial.stream().limitWindow(MOST_OVER_LINK);
+            trial = StreamTrial.open(settings(transport, SendMode.BATCHED, messageBytes));
+            if (BenchProperties.read().linkSocket().isPresent()) {
+                trial.stream().limitWindow(MAX_IN_FLIGHT_OVER_LINK);
             }
         }
     }
 
     /**
-     * One commit, from the client's send to the answer; the secondary rows {@code service} are of all.
+     * Measures one commit, from the client's send to the response. The secondary result {@code service} covers every
+     * commit.
      *
-     * @return the message's sequence.
+     * @return the sequence number.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long commit(final OneCommand ends) {
-        return ends.trial.loop().recordedRoundTrip();
+    public long commit(final CommitLatencyState state) {
+        return state.trial.loop().recordedRoundTrip();
     }
 
-    /**
-     * Commits until so many more are executed.
-     *
-     * @param fates gets what else became of them.
-     * @return how many were executed in this iteration.
-     */
+    /** Sends commands until another batch has been applied. Returns the number applied in this iteration. */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
-    public long commits(final ManyCommands ends, final ThroughputBenchmark.Fates fates) {
-        fates.trial = ends.trial;
-        return ends.trial.stream().advance(BATCH);
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long commits(final CommitThroughputState state, final ThroughputCounters counters) {
+        counters.trial = state.trial;
+        return state.trial.stream().advance(BATCH_SIZE);
     }
 }

@@ -1,11 +1,12 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.OpenLoopTrial;
-import io.fizeau.bench.fork.fixture.Trial.TracedTrial;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.TracedOpenLoopTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.core.settings.Sends;
-import io.fizeau.transports.consensus.MemberFault;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.core.settings.SendMode;
+import io.fizeau.transports.consensus.NodeFault;
+import io.fizeau.transports.consensus.NodeFaultKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,55 +25,55 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.AggregationPolicy;
 
 /**
- * What does a client notice when a member of a group fails?
+ * Measures the client-visible impact of a cluster node failure.
  *
- * <p>Commands go to the group on a schedule. Every 800 ms, one member fails for 400 ms. Secondary rows, the median over the failures of an
- * iteration: {@code failover:detection}, from the failure until another member wants to lead; {@code failover:election}, from then until it
- * leads; {@code failover:commit}, from then until it has committed a command. And {@code failover:gap}, the longest time between two answers,
- * which is all that the client sees.
+ * <p>An open loop sends commands. Every 800 ms, one node fails for 400 ms. The secondary results are medians over an
+ * iteration's faults: {@code failover:detection} is the time from the fault until another node starts an election,
+ * {@code failover:election} from then until it is leader, and {@code failover:commit} from then until its first commit.
+ * {@code failover:gap} is the max time between two responses, which is all that the client observes.
  *
- * <p>The cluster runs in the fork, which injects the faults. So this benchmark has no {@code server} parameter.
+ * <p>The cluster runs in the fork, which injects the faults, so this benchmark has no {@code server} parameter.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 5)
-public class FailoverBenchmark extends BaseBenchmark.Pinned {
-    private static final Duration LASTS = Duration.ofMillis(400);
-    private static final long EVERY_NS = 2 * LASTS.toNanos();
+public class FailoverBenchmark extends PinnedBenchmark {
+    private static final Duration FAULT_DURATION = Duration.ofMillis(400);
+    private static final long FAULT_INTERVAL_NS = 2 * FAULT_DURATION.toNanos();
 
     /** The transport's spec string, with the protocol as a layer. */
-    @Param({"tcp-nio+raft?timeout=100ms", "tcp-nio+multi-paxos?timeout=100ms"})
+    @Param({"tcp-nio+raft?electionTimeout=100ms", "tcp-nio+multi-paxos?electionTimeout=100ms"})
     public String transport;
 
-    /** What happens, and to which member. */
-    @Param({"leader-stops", "leader-cut-off", "leader-slow", "follower-stops", "follower-slow"})
+    /** The type of fault and the node that it affects. */
+    @Param({"leader-stops", "leader-partitioned", "leader-slow", "follower-stops", "follower-slow"})
     public String fault;
 
     /** The length of each command in bytes, header included. */
     @Param("256")
     public int messageBytes;
 
-    /** Commands a second: 500, 1k. */
+    /** The command rate per second, such as 500 or 1k. */
     @Param("1k")
     public String rate;
 
-    private final List<MemberFault> faults = new ArrayList<>();
-    private TracedTrial trial;
-    private MemberFault.Kind kind;
-    private long nextNs;
+    private final List<NodeFault> faults = new ArrayList<>();
+    private TracedOpenLoopTrial trial;
+    private NodeFaultKind faultKind;
+    private long nextFaultNs;
 
     /**
-     * Opens the client and the group, and checks every byte of some messages.
+     * Opens client and cluster, and verifies the full payload of a few messages.
      *
-     * @param params says how long iterations are, so that room is made before them.
+     * @param params provides the iteration time, which is used to preallocate buffers.
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        kind = MemberFault.Kind.parse(fault);
-        trial = TracedTrial.open(
-                new TrialSettings(transport, Sends.EACH, messageBytes, TrialSettings.THREAD, clientCpu, serverCpu),
-                OpenLoopTrial.parse(rate, "constant", 1, "auto", "10s", 0),
-                OpenLoopTrial.longestIterationSeconds(params));
+        faultKind = NodeFaultKind.parse(fault);
+        trial = TracedOpenLoopTrial.open(
+                new TrialSettings(transport, SendMode.EACH, messageBytes, TrialSettings.THREAD, clientCpu, serverCpu),
+                OpenLoopParams.parse(rate, "constant", 1, "auto", "10s", 0),
+                OpenLoopParams.maxIterationSeconds(params));
     }
 
     /** Schedules the first fault. */
@@ -80,7 +81,7 @@ public class FailoverBenchmark extends BaseBenchmark.Pinned {
     public void beginIteration() {
         faults.clear();
         trial.beginIteration();
-        nextNs = System.nanoTime() + EVERY_NS / 4;
+        nextFaultNs = System.nanoTime() + FAULT_INTERVAL_NS / 4;
     }
 
     /** Stops the client and the cluster. */
@@ -92,49 +93,52 @@ public class FailoverBenchmark extends BaseBenchmark.Pinned {
     /** Reports the failover times of the iteration. */
     @TearDown(Level.Iteration)
     public void endIteration() {
-        final long[] answersNs = trial.finish();
-        final double longestNs = faults.stream()
-                .mapToDouble(failed -> gapNs(answersNs, failed))
+        final long[] responseTimestampsNs = trial.finish();
+        final double maxGapNs = faults.stream()
+                .mapToDouble(nodeFault -> gapNs(responseTimestampsNs, nodeFault))
                 .max()
                 .orElse(Double.NaN);
-        trial.leave(figures -> figures.with(List.of(
-                median("detection", MemberFault::detectionNs),
-                median("election", MemberFault::electionNs),
-                median("commit", MemberFault::commitNs),
-                median("gap", failed -> OptionalLong.of(gapNs(answersNs, failed))),
-                new Figure("failover:longest", longestNs, "ns", AggregationPolicy.MAX))));
+        trial.publish(metrics -> metrics.with(List.of(
+                median("detection", NodeFault::detectionNs),
+                median("election", NodeFault::electionNs),
+                median("commit", NodeFault::commitNs),
+                median("gap", nodeFault -> OptionalLong.of(gapNs(responseTimestampsNs, nodeFault))),
+                new SecondaryMetric("failover:maxGap", maxGapNs, "ns", AggregationPolicy.MAX))));
     }
 
-    private Figure median(final String name, final Function<MemberFault, OptionalLong> time) {
+    private SecondaryMetric median(final String name, final Function<NodeFault, OptionalLong> time) {
         final double[] sorted = faults.stream()
-                .flatMapToLong(failed -> time.apply(failed).stream())
+                .flatMapToLong(nodeFault -> time.apply(nodeFault).stream())
                 .sorted()
                 .asDoubleStream()
                 .toArray();
-        return Figure.mean("failover:" + name, sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2], "ns");
+        return SecondaryMetric.mean(
+                "failover:" + name, sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2], "ns");
     }
 
     /** Returns the longest raw gap between responses that overlaps the fault. Election timers also run during host stalls. */
-    private static long gapNs(final long[] answersNs, final MemberFault failed) {
-        long longestNs = 0;
-        for (int i = 1; i < answersNs.length && answersNs[i - 1] < failed.time().endsNs(); i++) {
-            if (answersNs[i] > failed.time().beganNs()) {
-                longestNs = Math.max(longestNs, answersNs[i] - answersNs[i - 1]);
+    private static long gapNs(final long[] responseTimestampsNs, final NodeFault nodeFault) {
+        long maxGapNs = 0;
+        for (int i = 1;
+                i < responseTimestampsNs.length
+                        && responseTimestampsNs[i - 1] < nodeFault.interval().endNs();
+                i++) {
+            if (responseTimestampsNs[i] > nodeFault.interval().startNs()) {
+                maxGapNs = Math.max(maxGapNs, responseTimestampsNs[i] - responseTimestampsNs[i - 1]);
             }
         }
-        return longestNs;
+        return maxGapNs;
     }
 
     /**
-     * One command: waits until it is due, and sends it. Now and then a member fails first.
-     *
-     * @return its sequence.
+     * Injects a fault if one is scheduled, then sends one command at its intended send time. Returns its sequence
+     * number.
      */
     @Benchmark
     public long streamed() {
-        if (System.nanoTime() - nextNs >= 0) {
-            nextNs += EVERY_NS;
-            faults.add(MemberFault.begin(kind, LASTS));
+        if (System.nanoTime() - nextFaultNs >= 0) {
+            nextFaultNs += FAULT_INTERVAL_NS;
+            faults.add(NodeFault.begin(faultKind, FAULT_DURATION));
         }
         return trial.loop().sendNext();
     }

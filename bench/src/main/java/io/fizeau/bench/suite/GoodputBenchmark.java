@@ -1,14 +1,14 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.counters.CounterSet.ProtocolCounts;
-import io.fizeau.bench.fork.fixture.RateWindow;
-import io.fizeau.bench.fork.fixture.TheoryRows;
-import io.fizeau.bench.fork.load.CreditedStream;
-import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.protocol.LoadSettings.Check;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.bench.fork.counters.ProtocolCounts;
+import io.fizeau.bench.fork.fixture.AdaptiveSendWindow;
+import io.fizeau.bench.fork.fixture.ModelMetrics;
+import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.bench.fork.load.PhaseCounts;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Locale;
@@ -23,49 +23,50 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How many bits of payload a second arrive over a bad link, and what do they cost on the wire?
+ * Measures goodput and wire overhead over an impaired link.
  *
- * <p>One way, as fast as the transport takes messages, counted where they arrive. The score is in messages a second; the row
- * {@code goodput} has megabits of payload a second, over the time from an iteration's first message to its last acknowledged one.
- * {@code wire:perPayloadByte} is what left over the link's device, both ways and with all headers, for each byte of payload;
- * {@code goodput:retransmissions} and {@code goodput:spurious} are what was sent again, and what of that for nothing. Its baseline
- * is the same row at {@code loss} 0, beside {@code theory:}, what the textbook says ({@link TheoryRows}).
+ * <p>The client sends one-way as fast as the transport accepts messages, and the server counts them. The score is in
+ * msg/s. {@code goodput} is the payload rate in Mbit/s from an iteration's first message to its last acknowledged one.
+ * {@code wire:perPayloadByte} is the number of bytes on the link's device per payload byte, in both directions and
+ * including all headers. {@code goodput:retransmissions} counts all retransmissions, and {@code goodput:spurious} the
+ * spurious ones. The baseline is the same row with {@code loss} 0; the {@code theory:} results are model predictions
+ * ({@link ModelMetrics}).
  *
- * <p>Aeron's own flow control limits it to its window a round trip: the transport's options {@code window} and {@code socketBuffer}.
+ * <p>Aeron's flow control limits it to one window per RTT. See its options {@code windowBytes} and {@code socketBuffer}.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)
 @Measurement(iterations = 2, time = 5)
-public class GoodputBenchmark extends ImpairedParams.LoopOverLink {
+public class GoodputBenchmark extends ImpairedLoopState {
     private static final int VERIFIED_MESSAGES = 4;
-    private static final double BITS_A_BYTE = 8;
-    /** Bits in a nanosecond are gigabits in a second. */
+    private static final double BITS_PER_BYTE = 8;
+    /** Converts bits per nanosecond (Gbit/s) to Mbit/s. */
     private static final double MBIT_PER_GBIT = 1_000;
 
     /** The length of each message in bytes, header included. */
     @Param("8192")
     public int messageBytes;
 
-    /** Whether messages may travel together: each or gathered. */
-    @Param("gathered")
+    /** The send mode: each or batched. */
+    @Param("batched")
     public String sends;
 
-    /** How much may be under way: auto, which follows the rate, or a number of bytes. */
-    @Param(RateWindow.AUTO)
+    /** The max bytes in flight: a number, or auto to adapt to the measured rate. */
+    @Param(AdaptiveSendWindow.AUTO)
     public String windowBytes;
 
-    private CreditedStream stream;
-    private RateWindow window;
+    private CreditBasedStream stream;
+    private AdaptiveSendWindow window;
     private long firstNs;
     private long lastNs;
     private long acknowledged;
 
-    /** Opens both ends, and checks every byte of some messages. */
+    /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        window = RateWindow.parse(windowBytes, messageBytes);
-        open(overLink(transport, Sends.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes), () -> {
-            stream = ends.connectStream();
+        window = AdaptiveSendWindow.parse(windowBytes, messageBytes);
+        open(impairedSettings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes), () -> {
+            stream = fixture.connectStream();
             stream.limitWindow(window.messages());
         });
     }
@@ -75,57 +76,54 @@ public class GoodputBenchmark extends ImpairedParams.LoopOverLink {
         stream.verify(VERIFIED_MESSAGES);
     }
 
-    /** Starts to count anew. */
+    /** Resets the counters. */
     @Setup(Level.Iteration)
     public void beginIteration() {
-        ends.warmUpInOnePhase(
+        fixture.warmUpInOnePhase(
                 () -> {
-                    stream.begin(Check.SEQUENCE);
+                    stream.begin(MessageCheck.SEQUENCE);
                     window.begin(System.nanoTime());
                 },
                 this::oneWay,
-                stream::end);
-        stream.begin(Check.SEQUENCE);
-        ends.protocol().begin();
-        ends.beginIteration();
+                stream::endPhase);
+        stream.begin(MessageCheck.SEQUENCE);
+        fixture.protocolCounters().begin();
+        fixture.beginIteration();
         firstNs = System.nanoTime();
         lastNs = firstNs;
         acknowledged = 0;
         window.begin(firstNs);
     }
 
-    /** Waits for what is under way; fails if a wrong message arrived, or one is missing that was promised. */
+    /** Waits for in-flight messages. Fails if a message was invalid, or a reliable transport lost one. */
     @TearDown(Level.Iteration)
     public void endIteration() {
         final double goodput =
-                acknowledged * messageBytes * BITS_A_BYTE * MBIT_PER_GBIT / Math.max(1, lastNs - firstNs);
-        final int underWay = stream.window();
-        final PhaseCounts counts = stream.end();
-        ends.endMessages();
-        final ProtocolCounts protocol = ends.protocol().end();
-        final double payload = (double) counts.arrived() * messageBytes;
-        LatencyFigures.ofCost(ends.cost(counts.arrived(), Double.NaN))
+                acknowledged * messageBytes * BITS_PER_BYTE * MBIT_PER_GBIT / Math.max(1, lastNs - firstNs);
+        final int inFlight = stream.window();
+        final PhaseCounts counts = stream.endPhase();
+        fixture.stopMeter();
+        final ProtocolCounts protocol = fixture.protocolCounters().end();
+        final double payloadBytes = (double) counts.received() * messageBytes;
+        IterationMetrics.ofCost(fixture.costMetrics(counts.received(), Double.NaN))
                 .with(List.of(
-                        Figure.mean(Metrics.GOODPUT, goodput),
-                        Figure.mean(
+                        SecondaryMetric.mean(Metrics.GOODPUT, goodput),
+                        SecondaryMetric.mean(
                                 "wire:perPayloadByte",
-                                payload == 0 ? Double.NaN : protocol.wireBytes() / payload,
+                                payloadBytes == 0 ? Double.NaN : protocol.wireBytes() / payloadBytes,
                                 "B/B"),
-                        Figure.count("goodput:retransmissions", protocol.retransmissions()),
-                        Figure.count("goodput:spurious", protocol.spurious()),
-                        Figure.count("goodput:lost", (double) counts.lost()),
-                        Figure.mean("goodput:window", (double) underWay * messageBytes, "B")))
-                .with(protocol.rows())
-                .with(TheoryRows.goodput(ends.protocol().kind(), ends.impairment(), protocol.mssBytes()))
-                .leave();
-        ends.endIteration();
+                        SecondaryMetric.count("goodput:retransmissions", protocol.retransmissions()),
+                        SecondaryMetric.count("goodput:spurious", protocol.spurious()),
+                        SecondaryMetric.count("goodput:lost", (double) counts.lost()),
+                        SecondaryMetric.mean("goodput:window", (double) inFlight * messageBytes, "B")))
+                .with(protocol.metrics())
+                .with(ModelMetrics.goodput(
+                        fixture.protocolCounters().protocol(), fixture.impairment(), protocol.mssBytes()))
+                .publish();
+        fixture.endIteration();
     }
 
-    /**
-     * Messages one way until one more has arrived.
-     *
-     * @return how many have arrived in this iteration.
-     */
+    /** Sends until one more message is acknowledged. Returns the number received in this iteration. */
     @Benchmark
     public long oneWay() {
         acknowledged = stream.advance(1);

@@ -1,7 +1,8 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.core.layer.Decoded;
-import io.fizeau.core.layer.Opening;
+import io.fizeau.core.layer.DecodeResult;
+import io.fizeau.core.layer.HandshakeAction;
+import io.fizeau.core.layer.LayerHandshake;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -11,7 +12,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.results.file.ScratchDirectory;
-import io.fizeau.transports.keys.KeyFolder;
+import io.fizeau.transports.keys.KeyDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -44,11 +45,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * What does a layer cost a message beside the library call in it?
+ * Measures the per-message overhead of a layer, compared with the library call that it wraps.
  *
- * <p>{@link #encoded} turns a message into what travels, from one array into another, and its baseline is {@link #libraryEncoded}, the
- * bare call over the same bytes. {@link #bothEnds} takes it to memory outside the heap, as a transport does, and turns it back; its
- * baseline is {@link #libraryBothEnds}, the bare calls of both ends and the same way between them. Nothing is sent.
+ * <p>{@link #encoded} encodes a message from one array into another. Its baseline is {@link #libraryEncoded}, the
+ * direct library call on the same bytes. {@link #encodeDecode} also copies the result off-heap, as a transport does, and
+ * decodes it. Its baseline is {@link #libraryEncodeDecode}. Nothing is sent.
  */
 @State(Scope.Thread)
 @Fork(3)
@@ -56,10 +57,10 @@ import org.openjdk.jmh.annotations.TearDown;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Measurement(iterations = 3, time = 1)
 public class LayerBenchmark extends BaseBenchmark {
-    private static final int ROOM_BYTES = 64;
+    private static final int HEADROOM_BYTES = 64;
     private static final long SEED = 42;
 
-    /** Which layer. */
+    /** The name of the layer. */
     @Param({"crc32c", "aes-gcm", "chacha20"})
     public String layer;
 
@@ -69,160 +70,140 @@ public class LayerBenchmark extends BaseBenchmark {
 
     private UnsafeBuffer message;
     private UnsafeBuffer encoded;
-    private UnsafeBuffer travelled;
+    private UnsafeBuffer wireBuffer;
     private final UnsafeBuffer decoded = new UnsafeBuffer(0, 0);
     private LibraryCalls library;
-    private Transform connecting;
-    private Transform accepting;
-    private Path folder;
+    private Transform clientTransform;
+    private Transform serverTransform;
+    private Path keyDirectory;
 
     /**
-     * Opens a layer's two ends, one at each side of no transport.
+     * Creates the layer's client and server transforms, without a transport.
      *
-     * @throws IOException if no keys can be made.
+     * @throws IOException if the keys cannot be created.
      */
     @Setup(Level.Trial)
     public void open() throws IOException {
         final byte[] bytes = new byte[size];
         new Random(SEED).nextBytes(bytes);
         message = new UnsafeBuffer(bytes);
-        encoded = new UnsafeBuffer(new byte[size + ROOM_BYTES]);
-        travelled = new UnsafeBuffer(ByteBuffer.allocateDirect(size + ROOM_BYTES));
+        encoded = new UnsafeBuffer(new byte[size + HEADROOM_BYTES]);
+        wireBuffer = new UnsafeBuffer(ByteBuffer.allocateDirect(size + HEADROOM_BYTES));
         library = LibraryCalls.of(layer, bytes);
-        final TransformLayer measured = (TransformLayer)
+        final TransformLayer transformLayer = (TransformLayer)
                 Objects.requireNonNull(Transports.installed().layers().get(layer), "no such layer");
-        final Guarantees below = Guarantees.of(
+        final Guarantees underlyingGuarantees = Guarantees.of(
                 1 << 20, Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.KEEPS_BOUNDARIES, Guarantee.DUPLEX);
-        final TransformSource source = measured.source(settings(measured.options()), below);
-        connecting = source.newTransform(true);
-        accepting = source.newTransform(false);
-        converse(source.openingBytes());
+        final TransformSource source = transformLayer.source(settings(transformLayer.options()), underlyingGuarantees);
+        clientTransform = source.newTransform(true);
+        serverTransform = source.newTransform(false);
+        handshake(source.maxHandshakeBytes());
     }
 
-    /** Removes the keys. */
+    /** Deletes the keys. */
     @TearDown(Level.Trial)
-    public void removeKeys() throws IOException {
-        if (folder != null) {
-            ScratchDirectory.delete(folder);
+    public void deleteKeys() throws IOException {
+        if (keyDirectory != null) {
+            ScratchDirectory.delete(keyDirectory);
         }
     }
 
-    /**
-     * The sending end's half of a layer.
-     *
-     * @return the length of the outcome.
-     */
+    /** Encodes a message with the layer and returns the encoded length. */
     @Benchmark
     public int encoded() {
-        final int length = connecting.encode(message, 0, size, encoded);
-        connecting.onAccepted();
+        final int length = clientTransform.encode(message, 0, size, encoded);
+        clientTransform.onAccepted();
         return length;
     }
 
-    /**
-     * The library's part of it.
-     *
-     * @return what the library returned.
-     */
+    /** Encodes a message with direct library calls. */
     @Benchmark
     public long libraryEncoded() {
         return library.encode();
     }
 
-    /**
-     * Both halves of a layer.
-     *
-     * @return the message's length.
-     */
+    /** Encodes, copies and decodes a message with the layer. Returns the decoded length. */
     @Benchmark
-    public int bothEnds() {
-        final int length = connecting.encode(message, 0, size, encoded);
-        connecting.onAccepted();
-        travelled.putBytes(0, encoded, 0, length);
-        if (accepting.decode(travelled, 0, length, decoded) != Decoded.MESSAGE) {
-            throw new IllegalStateException(accepting.complaint());
+    public int encodeDecode() {
+        final int length = clientTransform.encode(message, 0, size, encoded);
+        clientTransform.onAccepted();
+        wireBuffer.putBytes(0, encoded, 0, length);
+        if (serverTransform.decode(wireBuffer, 0, length, decoded) != DecodeResult.MESSAGE) {
+            throw new IllegalStateException(serverTransform.rejectionReason());
         }
         return decoded.capacity();
     }
 
-    /**
-     * The library's part of both, and the way between them.
-     *
-     * @return what the library returned last.
-     */
+    /** Encodes, copies and decodes a message with direct library calls. */
     @Benchmark
-    public long libraryBothEnds() {
-        return library.encode() + library.decode(travelled);
+    public long libraryEncodeDecode() {
+        return library.encode() + library.decode(wireBuffer);
     }
 
     private Settings settings(final List<Option<?>> options) throws IOException {
-        if (!options.contains(KeyFolder.KEYS)) {
+        if (!options.contains(KeyDirectory.KEYS)) {
             return Settings.of(layer, options, Map.of());
         }
-        folder = ScratchDirectory.create("fizeau-keys");
-        final Path keys = folder.resolve("keys");
-        return Settings.of(layer, options, Map.of(KeyFolder.KEYS.name(), keys.toString()));
+        keyDirectory = ScratchDirectory.create("fizeau-keys");
+        final Path keys = keyDirectory.resolve("keys");
+        return Settings.of(layer, options, Map.of(KeyDirectory.KEYS.name(), keys.toString()));
     }
 
-    /** Lets both ends say what they have to say before the first message. */
-    private void converse(final int openingBytes) {
-        final UnsafeBuffer words = new UnsafeBuffer(new byte[openingBytes]);
-        Transform speaker = connecting;
-        Transform hearer = accepting;
+    /** Runs the layer's handshake, if it has one. */
+    private void handshake(final int handshakeBytes) {
+        final UnsafeBuffer handshakeMessage = new UnsafeBuffer(new byte[handshakeBytes]);
+        Transform sender = clientTransform;
+        Transform receiver = serverTransform;
         while (true) {
-            final Opening speaking = speaker.opening();
-            final Opening hearing = hearer.opening();
-            if (speaking == null || hearing == null) {
+            final LayerHandshake senderHandshake = sender.handshake();
+            final LayerHandshake receiverHandshake = receiver.handshake();
+            if (senderHandshake == null || receiverHandshake == null) {
                 return;
             }
-            final int length = speaking.words(words);
-            hearer.decode(words, 0, length, decoded);
-            if (hearing.hear(words, 0, length) == Opening.Step.OPEN) {
+            final int length = senderHandshake.encodeMessage(handshakeMessage);
+            receiver.decode(handshakeMessage, 0, length, decoded);
+            if (receiverHandshake.onMessage(handshakeMessage, 0, length) == HandshakeAction.OPEN) {
                 return;
             }
-            final Transform heard = hearer;
-            hearer = speaker;
-            speaker = heard;
+            final Transform nextSender = receiver;
+            receiver = sender;
+            sender = nextSender;
         }
     }
 
-    /** The library's calls in a layer, as anyone would make them who has the message in an array. */
+    /** The direct library calls that a layer wraps, for a message in a byte array. */
     private interface LibraryCalls {
-        /**
-         * What the sending end calls.
-         *
-         * @return something that depends on the outcome.
-         */
+        /** Makes the sender's calls and returns a value that depends on their result. */
         long encode();
 
         /**
-         * What the receiving end calls, once the outcome has been outside the heap and is back.
+         * Copies the encoded message off-heap, makes the receiver's calls, and returns a value that depends on their
+         * result.
          *
-         * @param between memory outside the heap.
-         * @return something that depends on the outcome.
+         * @param wire an off-heap buffer.
          */
-        long decode(UnsafeBuffer between);
+        long decode(UnsafeBuffer wire);
 
         static LibraryCalls of(final String layer, final byte[] message) {
             return switch (layer) {
-                case "crc32c" -> new Checksum(message);
+                case "crc32c" -> new ChecksumLibraryCalls(message);
                 case "aes-gcm" ->
-                    new Encryption(
+                    new AeadLibraryCalls(
                             "AES/GCM/NoPadding",
                             "AES",
-                            nonce -> new GCMParameterSpec(Encryption.TAG_BYTES * Byte.SIZE, nonce),
+                            nonce -> new GCMParameterSpec(AeadLibraryCalls.TAG_BYTES * Byte.SIZE, nonce),
                             message);
-                case "chacha20" -> new Encryption("ChaCha20-Poly1305", "ChaCha20", IvParameterSpec::new, message);
-                default -> throw new IllegalArgumentException("what library is in layer " + layer + "?");
+                case "chacha20" -> new AeadLibraryCalls("ChaCha20-Poly1305", "ChaCha20", IvParameterSpec::new, message);
+                default -> throw new IllegalArgumentException("no library baseline for layer " + layer);
             };
         }
 
         /** CRC32C. */
-        final class Checksum implements LibraryCalls {
+        final class ChecksumLibraryCalls implements LibraryCalls {
             private final CRC32C crc = new CRC32C();
             private final byte[] message;
 
-            Checksum(final byte[] message) {
+            ChecksumLibraryCalls(final byte[] message) {
                 this.message = message;
             }
 
@@ -234,32 +215,32 @@ public class LayerBenchmark extends BaseBenchmark {
             }
 
             @Override
-            public long decode(final UnsafeBuffer between) {
-                between.putBytes(0, message);
+            public long decode(final UnsafeBuffer wire) {
+                wire.putBytes(0, message);
                 crc.reset();
-                crc.update(between.byteBuffer().clear().limit(message.length));
+                crc.update(wire.byteBuffer().clear().limit(message.length));
                 return crc.getValue();
             }
         }
 
-        /** An authenticated encryption of the JDK. */
-        final class Encryption implements LibraryCalls {
+        /** An AEAD cipher of the JDK. */
+        final class AeadLibraryCalls implements LibraryCalls {
             static final int TAG_BYTES = 16;
 
             private static final int NONCE_BYTES = 12;
 
             private final SecretKey key;
             private final Function<byte[], AlgorithmParameterSpec> parameters;
-            private final Cipher sealing;
-            private final Cipher opening;
+            private final Cipher encryptor;
+            private final Cipher decryptor;
             private final byte[] nonce = new byte[NONCE_BYTES];
-            private final byte[] authenticated = new byte[TAG_BYTES];
+            private final byte[] aad = new byte[TAG_BYTES];
             private final byte[] message;
-            private final byte[] sealed;
-            private final byte[] opened;
-            private long number;
+            private final byte[] ciphertext;
+            private final byte[] plaintext;
+            private long nonceCounter;
 
-            Encryption(
+            AeadLibraryCalls(
                     final String transformation,
                     final String keyAlgorithm,
                     final Function<byte[], AlgorithmParameterSpec> parameters,
@@ -267,11 +248,11 @@ public class LayerBenchmark extends BaseBenchmark {
                 this.parameters = parameters;
                 this.key = new SecretKeySpec(new byte[2 * TAG_BYTES], keyAlgorithm);
                 this.message = message;
-                this.sealed = new byte[message.length + TAG_BYTES];
-                this.opened = new byte[message.length + TAG_BYTES];
+                this.ciphertext = new byte[message.length + TAG_BYTES];
+                this.plaintext = new byte[message.length + TAG_BYTES];
                 try {
-                    sealing = Cipher.getInstance(transformation);
-                    opening = Cipher.getInstance(transformation);
+                    encryptor = Cipher.getInstance(transformation);
+                    decryptor = Cipher.getInstance(transformation);
                 } catch (final GeneralSecurityException e) {
                     throw new IllegalStateException(e);
                 }
@@ -279,27 +260,27 @@ public class LayerBenchmark extends BaseBenchmark {
 
             @Override
             public long encode() {
-                number++;
+                nonceCounter++;
                 for (int i = 0; i < Long.BYTES; i++) {
-                    nonce[i] = (byte) (number >>> (i * Byte.SIZE));
+                    nonce[i] = (byte) (nonceCounter >>> (i * Byte.SIZE));
                 }
                 try {
-                    sealing.init(Cipher.ENCRYPT_MODE, key, parameters.apply(nonce));
-                    sealing.updateAAD(authenticated);
-                    return sealing.doFinal(message, 0, message.length, sealed, 0);
+                    encryptor.init(Cipher.ENCRYPT_MODE, key, parameters.apply(nonce));
+                    encryptor.updateAAD(aad);
+                    return encryptor.doFinal(message, 0, message.length, ciphertext, 0);
                 } catch (final GeneralSecurityException e) {
                     throw new IllegalStateException(e);
                 }
             }
 
             @Override
-            public long decode(final UnsafeBuffer between) {
-                between.putBytes(0, sealed);
-                between.getBytes(0, sealed);
+            public long decode(final UnsafeBuffer wire) {
+                wire.putBytes(0, ciphertext);
+                wire.getBytes(0, ciphertext);
                 try {
-                    opening.init(Cipher.DECRYPT_MODE, key, parameters.apply(nonce));
-                    opening.updateAAD(authenticated);
-                    return opening.doFinal(sealed, 0, sealed.length, opened, 0);
+                    decryptor.init(Cipher.DECRYPT_MODE, key, parameters.apply(nonce));
+                    decryptor.updateAAD(aad);
+                    return decryptor.doFinal(ciphertext, 0, ciphertext.length, plaintext, 0);
                 } catch (final GeneralSecurityException e) {
                     throw new IllegalStateException(e);
                 }

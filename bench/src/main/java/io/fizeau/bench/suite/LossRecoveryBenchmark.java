@@ -1,20 +1,20 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
-import io.fizeau.bench.fork.fixture.HitTraces.HitEstimate;
-import io.fizeau.bench.fork.fixture.OpenLoopTrial;
-import io.fizeau.bench.fork.fixture.TheoryRows;
+import io.fizeau.bench.fork.fixture.LossAffectedEstimate;
+import io.fizeau.bench.fork.fixture.ModelMetrics;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.bench.fork.load.OpenLoop;
+import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
-import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.bench.protocol.LoadSettings.Check;
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.core.settings.SendMode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -33,16 +33,18 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * How long does a message take when packets are lost, and by how much do those take longer that a loss has hit?
+ * Measures latency under packet loss, and the additional latency of loss-affected messages.
  *
- * <p>{@link #offered} is the open loop of {@link OpenLoopBenchmark} over a bad link: what waits behind a lost packet is counted from
- * when it was due. {@link #closed} is the closed loop beside it, in which one message is under way: no later packet shows a loss, so
- * that only a timer repairs it. The baseline of each is the same row at {@code loss} 0.
+ * <p>{@link #offered} is the open loop of {@link OpenLoopBenchmark} over an impaired link. Latency counts from the
+ * intended send time, so it includes head-of-line blocking. {@link #closed} is a closed loop with one message in
+ * flight: no later packet reveals a loss, so recovery depends on the RTO. The baseline of each is the same row with
+ * {@code loss} 0.
  *
- * <p>Secondary rows: the percentiles of all messages; {@code hit.estimated} of those that a loss has hit
- * ({@link HitEstimate}); {@code hit.known} the same where traces of both ends tell which those are, over our own protocols
- * ({@link io.fizeau.bench.fork.fixture.HitTraces}); what the protocol did ({@link io.fizeau.bench.fork.counters.TransportCounters}); {@code theory:} what the textbook
- * says ({@link TheoryRows}).
+ * <p>Secondary results: the percentiles of all messages; {@code affected.estimated}, the estimated percentiles of
+ * loss-affected messages ({@link LossAffectedEstimate}); {@code affected.traced}, the exact ones from client and server traces of the
+ * built-in protocols ({@link io.fizeau.bench.fork.fixture.LossAffectedTraces}); the protocol counters
+ * ({@link io.fizeau.bench.fork.counters.TransportCounters}); and the {@code theory:} model predictions
+ * ({@link ModelMetrics}).
  */
 @Fork(
         value = 2,
@@ -54,56 +56,61 @@ import org.openjdk.jmh.infra.BenchmarkParams;
             BenchmarkJvm.HEAP_MAX,
             BenchmarkJvm.COMPILE_QUIETLY,
             BenchmarkJvm.COMPILE_STUBS_EARLY,
-            BenchmarkJvm.TRACES
+            BenchmarkJvm.ENABLE_TRACING
         })
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 2, time = 5)
 public class LossRecoveryBenchmark extends BaseBenchmark {
-    /** At 20 % loss each of them may take a second. */
+    /** Few, because each may take a second at 20% loss. */
     private static final int VERIFIED_MESSAGES = 10;
 
-    /** Both ends, with a loop whose schedule asks nobody. */
+    /** The state of the open loop. */
     @State(Scope.Thread)
-    public static class Offered extends ImpairedParams.LoopOverLink {
+    public static class LossyOpenLoopState extends ImpairedLoopState {
         /** The length of each message in bytes, header included. */
         @Param("256")
         public int messageBytes;
 
-        /** Messages a second: 500, 1k. */
+        /** The message rate per second, such as 500 or 1k. */
         @Param("500")
         public String rate;
 
-        /** How messages fall due: constant, poisson or burst:N. */
+        /** The arrival process: constant, poisson or burst:N. */
         @Param("constant")
         public String arrivals;
 
-        /** Whether the sending thread takes the answers between two messages (1) or another one does (2), or auto. */
+        /**
+         * The number of client threads: 1 (the sender polls between sends), 2 (a separate receiver thread), or auto.
+         */
         @Param("auto")
         public String clientThreads;
 
-        /** After this time a message is late, and so long an iteration waits for its last ones. */
+        /**
+         * The latency above which a message is late, and the max time that an iteration waits for outstanding
+         * responses.
+         */
         @Param("10s")
         public String deadline;
 
-        /** What random intervals follow from. */
+        /** The seed for random inter-arrival times. */
         @Param("42")
         public long seed;
 
         private OpenLoop loop;
-        private double gapNs;
+        private double sendIntervalNs;
 
         /**
-         * Opens both ends, and checks every byte of some messages.
+         * Opens client and server, and verifies the full payload of a few messages.
          *
-         * @param params says how long iterations are, so that room is made before them.
+         * @param params provides the iteration time, which is used to preallocate buffers.
          */
         @Setup(Level.Trial)
         public void open(final BenchmarkParams params) {
-            final OpenLoopTrial trial = OpenLoopTrial.parse(rate, arrivals, 1, clientThreads, deadline, seed);
-            gapNs = TimeUnit.SECONDS.toNanos(1) / trial.arrivals().ratePerSecond();
-            open(overLink(trial.specFor(transport), Sends.EACH, messageBytes), () -> {
-                loop = ends.connectOpenLoop(trial);
-                loop.reserve(OpenLoopTrial.longestIterationSeconds(params));
+            final OpenLoopParams trial = OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed);
+            sendIntervalNs = TimeUnit.SECONDS.toNanos(1) / trial.arrivals().ratePerSecond();
+            open(impairedSettings(trial.specFor(transport), SendMode.EACH, messageBytes), () -> {
+                loop = fixture.connectOpenLoop(trial);
+                loop.reserve(OpenLoopParams.maxIterationSeconds(params));
             });
         }
 
@@ -112,45 +119,45 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             loop.verify(VERIFIED_MESSAGES);
         }
 
-        /** Starts the schedule anew. */
+        /** Restarts the schedule. */
         @Setup(Level.Iteration)
         public void beginIteration() {
-            ends.warmUpInOnePhase(() -> loop.begin(Check.SEQUENCE), loop::sendNext, loop::finish);
-            loop.begin(Check.SEQUENCE);
-            begin(ends);
+            fixture.warmUpInOnePhase(() -> loop.begin(MessageCheck.SEQUENCE), loop::sendNext, loop::finish);
+            loop.begin(MessageCheck.SEQUENCE);
+            begin(fixture);
         }
 
-        /** Waits for what is under way, and closes the account. */
+        /** Waits for in-flight messages and publishes the metrics. */
         @TearDown(Level.Iteration)
         public void endIteration() {
             loop.finish();
-            ends.endMessages();
+            fixture.stopMeter();
             final PhaseReport report = loop.report();
             final long sent = report.counts().accepted();
-            leave(
-                    ends,
-                    LatencyFigures.of(report, ends.cost(sent, loop.usefulPollShare())),
+            publishMetrics(
+                    fixture,
+                    IterationMetrics.ofOpenLoop(report, fixture.costMetrics(sent, loop.usefulPollFraction())),
                     report.response(),
-                    gapNs,
+                    sendIntervalNs,
                     sent);
         }
     }
 
-    /** Both ends, with a loop that has one message under way. */
+    /** The state of the closed loop, with one message in flight. */
     @State(Scope.Thread)
-    public static class Closed extends ImpairedParams.LoopOverLink {
+    public static class LossyClosedLoopState extends ImpairedLoopState {
         /** The length of each message in bytes, header included. */
         @Param("256")
         public int messageBytes;
 
         private ClosedLoop loop;
 
-        /** Opens both ends, and checks every byte of some messages. */
+        /** Opens client and server, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            open(overLink(transport, Sends.EACH, messageBytes), () -> {
-                ends.requireReliable("one message under way would wait for ever for one that is lost");
-                loop = ends.connectClosedLoop();
+            open(impairedSettings(transport, SendMode.EACH, messageBytes), () -> {
+                fixture.requireReliable("a closed loop would wait forever for a lost message");
+                loop = fixture.connectClosedLoop();
             });
         }
 
@@ -159,81 +166,79 @@ public class LossRecoveryBenchmark extends BaseBenchmark {
             loop.verify(VERIFIED_MESSAGES);
         }
 
-        /** Starts to count anew. */
+        /** Resets the counters. */
         @Setup(Level.Iteration)
         public void beginIteration() {
-            ends.warmUpInOnePhase(() -> loop.begin(Check.SEQUENCE), loop::recordedRoundTrip, loop::end);
-            loop.begin(Check.SEQUENCE);
-            begin(ends);
+            fixture.warmUpInOnePhase(() -> loop.begin(MessageCheck.SEQUENCE), loop::recordedRoundTrip, loop::endPhase);
+            loop.begin(MessageCheck.SEQUENCE);
+            begin(fixture);
         }
 
-        /** Fails if either end saw a wrong message. */
+        /** Publishes the metrics. Fails if either side received an invalid message. */
         @TearDown(Level.Iteration)
         public void endIteration() {
-            final PhaseCounts counts = loop.end();
-            ends.endMessages();
-            final LatencyDistribution service = loop.takeService();
-            leave(
-                    ends,
-                    LatencyFigures.ofClosed(service, ends.cost(counts.arrived(), loop.usefulPollShare())),
-                    service,
+            final PhaseCounts counts = loop.endPhase();
+            fixture.stopMeter();
+            final LatencyDistribution serviceTimes = loop.takeServiceTimes();
+            publishMetrics(
+                    fixture,
+                    IterationMetrics.ofClosedLoop(
+                            serviceTimes, fixture.costMetrics(counts.received(), loop.usefulPollFraction())),
+                    serviceTimes,
                     Double.POSITIVE_INFINITY,
-                    counts.arrived());
+                    counts.received());
         }
     }
 
-    /** Starts to count anew, once the loop's phase has begun. */
-    private static void begin(final BenchmarkFixture ends) {
-        ends.protocol().begin();
-        ends.hits().begin();
-        ends.beginIteration();
+    /** Resets the counters. Call after the loop's phase has begun. */
+    private static void begin(final BenchmarkFixture fixture) {
+        fixture.protocolCounters().begin();
+        fixture.lossTraces().begin();
+        fixture.beginIteration();
     }
 
     /**
-     * Leaves an iteration's figures, with what the protocol did, what theory says, and what losses did.
+     * Publishes an iteration's metrics, with protocol counters, model predictions and loss-affected latencies.
      *
-     * @param latencies of all messages.
-     * @param gapNs from one message to the next; infinite where the next waits for the answer.
-     * @param messages how many were answered in their order.
+     * @param latencies the latencies of all messages.
+     * @param sendIntervalNs the interval between sends; infinite for a closed loop.
+     * @param messages the number of messages with an in-order response.
      */
-    private static void leave(
-            final BenchmarkFixture ends,
-            final LatencyFigures figures,
+    private static void publishMetrics(
+            final BenchmarkFixture fixture,
+            final IterationMetrics metrics,
             final LatencyDistribution latencies,
-            final double gapNs,
+            final double sendIntervalNs,
             final long messages) {
-        final TrialImpairment link = ends.impairment();
-        final List<Figure> theory = TheoryRows.recovery(ends.protocol().kind(), link, gapNs);
-        // Where the next message waits for the answer, the only row is that of the timer.
-        final double timerMs =
-                Double.isInfinite(gapNs) && !theory.isEmpty() ? theory.get(0).value() : 0;
-        final LatencyFigures all = figures.with(ends.protocol().end().rows()).with(theory);
-        final HitEstimate estimate = HitEstimate.of(latencies, link, timerMs * TimeUnit.MILLISECONDS.toNanos(1));
-        ends.hits().addTo(estimate.addTo(all), messages).leave();
-        ends.endIteration();
+        final TrialImpairment link = fixture.impairment();
+        final List<SecondaryMetric> modelMetrics =
+                ModelMetrics.recovery(fixture.protocolCounters().protocol(), link, sendIntervalNs);
+        // For a closed loop, the only model prediction is the RTO.
+        final double rtoMs = Double.isInfinite(sendIntervalNs) && !modelMetrics.isEmpty()
+                ? modelMetrics.get(0).value()
+                : 0;
+        final IterationMetrics all =
+                metrics.with(fixture.protocolCounters().end().metrics()).with(modelMetrics);
+        final LossAffectedEstimate estimate =
+                LossAffectedEstimate.of(latencies, link, rtoMs * TimeUnit.MILLISECONDS.toNanos(1));
+        fixture.lossTraces().addTo(estimate.addTo(all), messages).publish();
+        fixture.endIteration();
     }
 
-    /**
-     * One message: waits until it is due, and sends it. The score is the rate that was achieved.
-     *
-     * @param offered both ends.
-     * @return its sequence.
-     */
+    /** Sends one message at its intended send time and returns its sequence number. The score is the achieved rate. */
     @Benchmark
-    public long offered(final Offered offered) {
+    public long offered(final LossyOpenLoopState offered) {
         return offered.loop.sendNext();
     }
 
     /**
-     * One round trip. JMH keeps a sample of them; the secondary rows {@code service} are of all.
-     *
-     * @param closed both ends.
-     * @return the message's sequence.
+     * Runs one round trip and returns its sequence number. JMH samples round trips; the secondary result
+     * {@code service} covers all.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long closed(final Closed closed) {
+    public long closed(final LossyClosedLoopState closed) {
         return closed.loop.recordedRoundTrip();
     }
 }

@@ -1,9 +1,9 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.OpenLoopTrial;
-import io.fizeau.bench.fork.fixture.Trial.OpenTrial;
 import io.fizeau.bench.fork.load.OpenLoop;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -13,15 +13,15 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
- * What is the latency of a message at a given load, counted from when the message was due?
+ * Measures latency at a given load from the intended send time, which avoids coordinated omission.
  *
- * <p>An open loop: messages leave on a schedule that never asks whether the last one came back, and the far end sends each one
- * back. The score is the rate that was achieved; the latencies and what became of each message are secondary rows, which
- * {@link io.fizeau.bench.jmh.LatencyProfiler} makes. Its baseline is {@code inproc}, and the closed loop in
- * {@link RoundTripBenchmark}, which shows what is hidden by waiting for each answer.
+ * <p>The send schedule is independent of responses, and the server echoes each message. The score is the achieved rate.
+ * {@link io.fizeau.bench.jmh.LatencyProfiler} reports latencies and message outcomes as secondary results. The
+ * baselines are {@code inproc} and the closed loop of {@link RoundTripBenchmark}, which shows how much coordinated
+ * omission hides.
  */
 @State(Scope.Thread)
-public class OpenLoopBenchmark extends BaseBenchmark.TrialEnds<OpenTrial> {
+public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     private static final int VERIFIED_MESSAGES = 200;
 
     /** The transport's spec string. */
@@ -32,57 +32,60 @@ public class OpenLoopBenchmark extends BaseBenchmark.TrialEnds<OpenTrial> {
     @Param({"32", "256", "1024"})
     public int messageBytes;
 
-    /** Messages a second, offered over all connections: 10000, 10k, 1M. */
+    /** The offered rate per second over all connections, such as 10000, 10k or 1M. */
     @Param("10k")
     public String rate;
 
-    /** How messages fall due: constant, poisson or burst:N. */
+    /** The arrival process: constant, poisson or burst:N. */
     @Param("constant")
     public String arrivals;
 
-    /** Over how many connections they go in turn. */
+    /** The number of connections, used round-robin. */
     @Param("1")
     public int connections;
 
-    /** Whether the sending thread takes the answers between two messages (1) or another one does (2); auto: what suits the transport. */
+    /**
+     * The number of client threads: 1 (the sender polls between sends), 2 (a separate receiver thread), or auto (by
+     * transport).
+     */
     @Param("auto")
     public String clientThreads;
 
-    /** After this time a message is late, and so long an iteration waits for its last ones. */
+    /**
+     * The latency above which a message is late, and the max time that an iteration waits for outstanding responses.
+     */
     @Param("1s")
     public String deadline;
 
-    /** How long the server works on each message: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
+    /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
     @Param("none")
     public String service;
 
-    /** What random intervals follow from. */
+    /** The seed for random inter-arrival times. */
     @Param("42")
     public long seed;
 
     private OpenLoop loop;
 
     /**
-     * Opens both ends, and checks every byte of some messages.
+     * Opens client and server, and verifies the full payload of a few messages.
      *
-     * @param params says how long iterations are, so that room is made before them.
+     * @param params provides the iteration time, which is used to preallocate buffers.
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final OpenLoopTrial schedule = OpenLoopTrial.parse(rate, arrivals, connections, clientThreads, deadline, seed);
-        trial = OpenTrial.open(
-                settings(schedule.specFor(transport), Sends.EACH, messageBytes).working(service),
+        final OpenLoopParams schedule =
+                OpenLoopParams.parse(rate, arrivals, connections, clientThreads, deadline, seed);
+        trial = OpenLoopTrial.open(
+                settings(schedule.specFor(transport), SendMode.EACH, messageBytes)
+                        .withServiceTime(service),
                 schedule,
-                OpenLoopTrial.longestIterationSeconds(params),
+                OpenLoopParams.maxIterationSeconds(params),
                 VERIFIED_MESSAGES);
         loop = trial.loop();
     }
 
-    /**
-     * One message: waits until it is due, and sends it.
-     *
-     * @return its sequence.
-     */
+    /** Sends one message at its intended send time and returns its sequence number. */
     @Benchmark
     public long offered() {
         return loop.sendNext();

@@ -1,13 +1,13 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.latency.SlowestMessages;
 import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.PacedSender;
-import io.fizeau.bench.fork.load.PacedSender.Outlet;
+import io.fizeau.bench.fork.load.PacedSink;
 import io.fizeau.bench.fork.load.ResponseTracker;
-import io.fizeau.core.latency.LatencyRecorder;
-import io.fizeau.core.latency.SlowestMessages;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.transport.SendStatus;
 import java.util.concurrent.TimeUnit;
@@ -24,215 +24,196 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What does it cost an open loop to account for one message, beside the readings of the clock?
+ * Measures the open loop's bookkeeping overhead per message, excluding clock reads.
  *
- * <p>{@link #account} is the whole of it, over an outlet that answers at once and a clock that is a number; its baseline is
- * {@link #nothing}, the same clock and outlet called as often without an account. The parts by themselves: {@link #recorded} is
- * recording alone, five histograms, episodes and the slowest messages; {@link #answered} is the half of who receives, with the ledger
- * and three of the histograms; {@link #paced} is the half of who sends, with schedule, pacing, the ring of departures and the other two.
- * {@link #stallDetection} is the additional cost of stall correction.
- * {@link BaselineBenchmark#clockCost} says what a reading of the real clock costs, of which a message takes four.
+ * <p>{@link #account} measures the total, with a stub outlet that responds immediately and a simulated clock. Its
+ * baseline is {@link #nothing}, which makes the same clock and outlet calls without bookkeeping. {@link #recorded}
+ * measures only the recording: five histograms, episodes and the slowest messages. {@link #answered} measures the
+ * receive side: the response tracker and three histograms. {@link #paced} measures the send side: schedule, pacing, the
+ * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall correction.
+ * Each message also needs four reads of the real clock; see {@link BaselineBenchmark#clockCost}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RecordingBenchmark extends BaseBenchmark {
-    private static final double RATE = 1e4;
+    private static final double RATE_PER_SECOND = 1e4;
     private static final long SEED = 42;
-    /** Latencies as of a quiet loopback: 7 to 8 us, and one message in sixteen up to 65 us more. */
-    private static final long SHORTEST_NS = 7_000;
+    /** Models an idle loopback: 7 to 8 us, plus up to 65 us for one message in sixteen. */
+    private static final long MIN_LATENCY_NS = 7_000;
 
-    private static final int USUAL_BITS = 54;
-    private static final int TAIL_BITS = 48;
+    private static final int JITTER_SHIFT = 54;
+    private static final int TAIL_SHIFT = 48;
     private static final int TAIL_MASK = 15;
 
-    /** As many as the ring of departures remembers at this rate, or fewer. */
-    private static final int BATCH = 1 << 14;
+    /** Must not exceed the capacity of the send timestamp ring at this rate. */
+    private static final int BATCH_SIZE = 1 << 14;
 
-    private final long[] latenciesNs = new long[BATCH];
-    private final long[] lagsNs = new long[BATCH];
+    private final long[] latenciesNs = new long[BATCH_SIZE];
+    private final long[] lagsNs = new long[BATCH_SIZE];
     private final LatencyRecorder response = LatencyRecorder.withEpisodes();
-    private final LatencyRecorder service = LatencyRecorder.ofValues();
-    private final LatencyRecorder flight = LatencyRecorder.ofValues();
-    private final LatencyRecorder lateness = LatencyRecorder.ofValues();
-    private final LatencyRecorder sendLag = LatencyRecorder.ofValues();
+    private final LatencyRecorder service = LatencyRecorder.withoutEpisodes();
+    private final LatencyRecorder flight = LatencyRecorder.withoutEpisodes();
+    private final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes();
+    private final LatencyRecorder sendLag = LatencyRecorder.withoutEpisodes();
     private final SlowestMessages slowest = new SlowestMessages();
 
-    private Mirror mirror;
+    private EchoStub stub;
     private PacedSender sender;
-    private ResponseTracker ledger;
+    private ResponseTracker tracker;
 
-    /** A new account for each iteration, as an iteration of the suite has. */
+    /** Creates a new sender and tracker for each iteration, as the real suite does. */
     @Setup(Level.Iteration)
     public void begin() {
-        mirror = new Mirror();
-        sender = newSender(mirror);
-        ledger = newLedger(sender);
+        stub = new EchoStub();
+        sender = newSender(stub);
+        tracker = newTracker(sender);
         sender.begin(1);
-        ledger.open();
-        mirror.ledger = ledger;
-        for (int i = 0; i < BATCH; i++) {
-            latenciesNs[i] = Mirror.latencyNs(i);
-            lagsNs[i] = Mirror.latencyNs(i) & TAIL_MASK;
+        tracker.open();
+        stub.tracker = tracker;
+        for (int i = 0; i < BATCH_SIZE; i++) {
+            latenciesNs[i] = EchoStub.latencyNs(i);
+            lagsNs[i] = EchoStub.latencyNs(i) & TAIL_MASK;
         }
     }
 
-    /**
-     * One message: waits for it in no time, sends it, and records its answer.
-     *
-     * @return its sequence.
-     */
+    /** Sends one message in simulated time, records its response, and returns its sequence number. */
     @Benchmark
     public long account() {
         return sender.sendNext();
     }
 
-    /**
-     * The five values of each message, and nothing else.
-     *
-     * @return the last value.
-     */
+    /** Records only the five latency values of each message. Returns the last response time. */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
+    @OperationsPerInvocation(BATCH_SIZE)
     public long recorded() {
         long responseNs = 0;
-        for (int i = 0; i < BATCH; i++) {
+        for (int i = 0; i < BATCH_SIZE; i++) {
             final long lagNs = lagsNs[i];
             responseNs = latenciesNs[i];
             response.record(responseNs);
             slowest.record(responseNs, i);
             service.record(responseNs - lagNs);
             flight.record(responseNs - 2 * lagNs);
-            lateness.record(lagNs);
+            scheduleLag.record(lagNs);
             sendLag.record(lagNs + 1);
         }
         return responseNs;
     }
 
     /**
-     * Emits a heartbeat and logs the message. Reads the clock once, as the loop does anyway.
-     *
-     * @param loop the record of this thread.
-     * @return the time of the last message.
+     * Emits a heartbeat and logs the message. Reads the clock once, as the real loop does. Returns the last timestamp.
      */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
-    public long stallDetection(final Loop loop) {
-        loop.times.clear();
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long stallDetection(final StallRecordingState state) {
+        state.messageLog.clear();
         long nowNs = 0;
-        for (int i = 0; i < BATCH; i++) {
-            final long dueNs = nowNs;
+        for (int i = 0; i < BATCH_SIZE; i++) {
+            final long intendedNs = nowNs;
             nowNs = System.nanoTime();
-            loop.stalls.heartbeat(nowNs);
-            loop.times.onResponse(loop.times.onSend(dueNs), nowNs);
+            state.stallDetector.heartbeat(nowNs);
+            state.messageLog.onResponse(state.messageLog.onSend(intendedNs), nowNs);
         }
         return nowNs;
     }
 
-    /** The calling thread, whose stalls are recorded. */
+    /** The stall detector and message log of the benchmark thread. */
     @State(Scope.Thread)
-    public static class Loop {
-        private final MessageLog times = new MessageLog();
-        private StallDetector stalls;
+    public static class StallRecordingState {
+        private final MessageLog messageLog = new MessageLog();
+        private StallDetector stallDetector;
 
-        /** Turns the record on. */
+        /** Starts stall detection. */
         @Setup
         public void begin() {
-            stalls = StallDetector.open();
-            times.reserve(BATCH);
+            stallDetector = StallDetector.open();
+            messageLog.reserve(BATCH_SIZE);
         }
     }
 
-    /**
-     * The answers to messages that were sent before, and are in the ring.
-     *
-     * @param sent the messages.
-     * @return how many were answered so far.
-     */
+    /** Records the responses to previously sent messages. Returns the total number of responses. */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
-    public long answered(final Sent sent) {
-        for (int i = 0; i < BATCH; i++) {
-            sent.ledger.onAnswer(sent.first + i, sent.duesNs[i], sent.duesNs[i] + latenciesNs[i]);
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long answered(final InFlightMessagesState inFlight) {
+        for (int i = 0; i < BATCH_SIZE; i++) {
+            inFlight.tracker.onResponse(
+                    inFlight.firstSequence + i,
+                    inFlight.intendedTimesNs[i],
+                    inFlight.intendedTimesNs[i] + latenciesNs[i]);
         }
-        return sent.ledger.answered();
+        return inFlight.tracker.responseCount();
     }
 
-    /**
-     * Sending alone: nobody accounts for the answer.
-     *
-     * @return the message's sequence.
-     */
+    /** Sends one message without tracking its response. Returns its sequence number. */
     @Benchmark
     public long paced() {
-        mirror.ledger = null;
+        stub.tracker = null;
         return sender.sendNext();
     }
 
-    /** Messages under way whose answers are still to come: new ones before each invocation, which takes some 100 us. */
+    /** A batch of in-flight messages, refilled before each invocation. An invocation takes about 100 us. */
     @State(Scope.Thread)
-    public static class Sent {
-        private final Mirror mirror = new Mirror();
-        private final long[] duesNs = new long[BATCH];
+    public static class InFlightMessagesState {
+        private final EchoStub stub = new EchoStub();
+        private final long[] intendedTimesNs = new long[BATCH_SIZE];
         private PacedSender sender;
-        private ResponseTracker ledger;
-        private long first;
+        private ResponseTracker tracker;
+        private long firstSequence;
 
-        /** A new account for each iteration. */
+        /** Creates a new sender and tracker for each iteration. */
         @Setup(Level.Iteration)
         public void begin() {
-            sender = newSender(mirror);
-            ledger = newLedger(sender);
+            sender = newSender(stub);
+            tracker = newTracker(sender);
             sender.begin(1);
-            ledger.open();
+            tracker.open();
         }
 
-        /** Sends them. */
+        /** Sends the batch. */
         @Setup(Level.Invocation)
         public void send() {
-            first = sender.accepted();
-            for (int i = 0; i < BATCH; i++) {
+            firstSequence = sender.accepted();
+            for (int i = 0; i < BATCH_SIZE; i++) {
                 sender.sendNext();
-                duesNs[i] = mirror.dueNs;
+                intendedTimesNs[i] = stub.intendedNs;
             }
         }
     }
 
-    private static PacedSender newSender(final Mirror mirror) {
+    private static PacedSender newSender(final EchoStub stub) {
         return new PacedSender(
-                Arrivals.parse("constant", RATE, SEED).newSchedule(),
-                RATE,
+                Arrivals.parse("constant", RATE_PER_SECOND, SEED).newSchedule(),
+                RATE_PER_SECOND,
                 TimeUnit.SECONDS.toNanos(1),
-                mirror,
-                mirror);
+                stub,
+                stub);
     }
 
-    private static ResponseTracker newLedger(final PacedSender sender) {
-        final ResponseTracker ledger = new ResponseTracker(sender, 1, 1);
-        ledger.reserve(1L << 26);
-        return ledger;
+    private static ResponseTracker newTracker(final PacedSender sender) {
+        final ResponseTracker tracker = new ResponseTracker(sender, 1, 1);
+        tracker.reserve(1L << 26);
+        return tracker;
+    }
+
+    /** Makes the same clock and outlet calls without any bookkeeping. */
+    @Benchmark
+    public long nothing() {
+        stub.nanoTime();
+        stub.idle(stub.nowNs + 100_000);
+        stub.nanoTime();
+        stub.sequence++;
+        return EchoStub.latencyNs(stub.sequence);
     }
 
     /**
-     * The same calls of the clock and the outlet, and nothing recorded.
-     *
-     * @return the time.
+     * A stub outlet and clock. Accepts every message and responds at the next idle call with a pseudo-random latency.
      */
-    @Benchmark
-    public long nothing() {
-        mirror.nanoTime();
-        mirror.idle(mirror.nowNs + 100_000);
-        mirror.nanoTime();
-        mirror.sequence++;
-        return Mirror.latencyNs(mirror.sequence);
-    }
-
-    /** Takes each message, and answers it at the next look, after a time that varies. */
-    private static final class Mirror implements Outlet, NanoClock {
-        private @Nullable ResponseTracker ledger; // the benchmark, once there is one
+    private static final class EchoStub implements PacedSink, NanoClock {
+        private @Nullable ResponseTracker tracker; // set by the benchmark
         private long nowNs;
         private long sequence = -1;
-        private long dueNs;
+        private long intendedNs;
 
         @Override
         public long nanoTime() {
@@ -240,31 +221,31 @@ public class RecordingBenchmark extends BaseBenchmark {
         }
 
         @Override
-        public SendStatus offer(final long newSequence, final long newDueNs) {
+        public SendStatus offer(final long newSequence, final long newIntendedNs) {
             sequence = newSequence;
-            dueNs = newDueNs;
+            intendedNs = newIntendedNs;
             return SendStatus.ACCEPTED;
         }
 
         @Override
-        public void onRefused(final SendStatus status) {}
+        public void onRejected(final SendStatus status) {}
 
         @Override
         public void poll() {}
 
         @Override
         public void idle(final long untilNs) {
-            if (ledger != null && sequence >= 0) {
-                ledger.onAnswer(sequence, dueNs, dueNs + latencyNs(sequence));
+            if (tracker != null && sequence >= 0) {
+                tracker.onResponse(sequence, intendedNs, intendedNs + latencyNs(sequence));
             }
             nowNs = untilNs;
         }
 
-        /** In no pattern that a processor could learn. */
+        /** Returns a pseudo-random latency that defeats branch prediction. */
         private static long latencyNs(final long sequence) {
             final long random = SplitMix64.mix(sequence);
-            final long usualNs = SHORTEST_NS + (random >>> USUAL_BITS);
-            return (random & TAIL_MASK) == 0 ? usualNs + (SplitMix64.mix(random) >>> TAIL_BITS) : usualNs;
+            final long baseNs = MIN_LATENCY_NS + (random >>> JITTER_SHIFT);
+            return (random & TAIL_MASK) == 0 ? baseNs + (SplitMix64.mix(random) >>> TAIL_SHIFT) : baseNs;
         }
     }
 }

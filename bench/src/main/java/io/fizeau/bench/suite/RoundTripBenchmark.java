@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
 import io.fizeau.bench.fork.load.ClosedLoop;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -16,14 +16,14 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * How long does one message take to the server and back, when nothing else is under way?
+ * Measures the round-trip time with one message in flight.
  *
- * <p>A closed loop: it hides every stall but its own, and says nothing about a loaded transport. Its baselines are the loops of
- * the same kind in {@link BaselineBenchmark}; {@code inproc} is the harness's own floor.
+ * <p>As a closed loop, it suffers from coordinated omission and does not show latency under load. Its baselines are the
+ * corresponding loops in {@link BaselineBenchmark}; {@code inproc} shows the overhead of the harness itself.
  */
 @State(Scope.Thread)
-public class RoundTripBenchmark extends BaseBenchmark.TrialEnds<ClosedTrial> {
-    private static final int BATCH = 1_000;
+public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
+    private static final int BATCH_SIZE = 1_000;
 
     /** The transport's spec string. */
     @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})
@@ -33,23 +33,23 @@ public class RoundTripBenchmark extends BaseBenchmark.TrialEnds<ClosedTrial> {
     @Param({"32", "256", "1024"})
     public int messageBytes;
 
-    /** How long the server works on each message: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
+    /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
     @Param("none")
     public String service;
 
     private ClosedLoop loop;
 
-    /** Opens both ends, and checks every byte of some messages. */
+    /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        trial = ClosedTrial.open(settings(transport, Sends.EACH, messageBytes).working(service));
+        trial = ClosedLoopTrial.open(
+                settings(transport, SendMode.EACH, messageBytes).withServiceTime(service));
         loop = trial.loop();
     }
 
     /**
-     * One round trip, each timed: a distribution. JMH keeps a sample of them; the secondary rows {@code service} are of all.
-     *
-     * @return the message's sequence.
+     * Times one round trip and returns its sequence number. JMH samples round trips; the secondary result
+     * {@code service} covers all.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
@@ -59,17 +59,16 @@ public class RoundTripBenchmark extends BaseBenchmark.TrialEnds<ClosedTrial> {
     }
 
     /**
-     * Round trips one after the other, timed together: the mean, for transports that are as fast as the clock ticks.
-     *
-     * @return the last message's sequence.
+     * Times a batch of back-to-back round trips, for transports whose RTT is near the clock's resolution. Returns the
+     * last sequence number.
      */
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    @OperationsPerInvocation(BATCH)
+    @OperationsPerInvocation(BATCH_SIZE)
     public long closedBatch() {
         long sequence = 0;
-        for (int i = 0; i < BATCH; i++) {
+        for (int i = 0; i < BATCH_SIZE; i++) {
             sequence = loop.roundTrip();
         }
         return sequence;

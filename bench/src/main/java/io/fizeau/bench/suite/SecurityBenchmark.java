@@ -1,11 +1,11 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
+import io.fizeau.bench.fork.fixture.StreamTrial;
 import io.fizeau.bench.fork.fixture.Trial;
-import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
-import io.fizeau.bench.fork.fixture.Trial.StreamTrial;
 import io.fizeau.bench.fork.load.ClosedLoop;
-import io.fizeau.bench.fork.load.CreditedStream;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.core.settings.SendMode;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -20,23 +20,23 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What do TLS, sealing and checksums add to a message, by its size?
+ * Measures the overhead of TLS, AEAD encryption and checksums by message size.
  *
- * <p>The loops are those of {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. Its baseline is the same transport without: {@code
- * fizeau run} measures both in each round, and the table has what is added, paired by round. What a new connection costs with security and
- * without, {@link ConnectionBenchmark#setUp} tells.
+ * <p>The loops are those of {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
+ * transport without security. {@code fizeau run} measures both in each round and reports the overhead, paired by round.
+ * For the handshake cost, see {@link ConnectionBenchmark#setUp}.
  */
 public class SecurityBenchmark extends BaseBenchmark {
-    private static final int BATCH = 100;
+    private static final int BATCH_SIZE = 100;
 
     /**
-     * The parameters of both loops.
+     * The parameters shared by both benchmarks.
      *
-     * @param <T> the kind of trial.
+     * @param <T> the trial type.
      */
     @State(Scope.Thread)
-    public abstract static class SecurityEnds<T extends Trial> extends BaseBenchmark.TrialEnds<T> {
-        /** The transport's spec string: with the security, or without it. */
+    public abstract static class SecurityBenchmarkState<T extends Trial> extends TrialBenchmark<T> {
+        /** The transport's spec string, with or without security. */
         @Param({
             "tls-nio",
             "tls-nio?provider=conscrypt",
@@ -53,58 +53,53 @@ public class SecurityBenchmark extends BaseBenchmark {
         public int messageBytes;
     }
 
-    /** One message under way. */
+    /** The state for one message in flight. */
     @State(Scope.Thread)
-    public static class PingPong extends SecurityEnds<ClosedTrial> {
+    public static class SecurityRoundTripState extends SecurityBenchmarkState<ClosedLoopTrial> {
         private ClosedLoop loop;
 
-        /** Opens both ends, and checks every byte of some messages. */
+        /** Opens client and server, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            trial = ClosedTrial.open(settings(transport, Sends.EACH, messageBytes));
+            trial = ClosedLoopTrial.open(settings(transport, SendMode.EACH, messageBytes));
             loop = trial.loop();
         }
     }
 
-    /** Messages one way. */
+    /** The state for a one-way stream. */
     @State(Scope.Thread)
-    public static class Stream extends SecurityEnds<StreamTrial> {
-        /** Whether messages may travel together: each or gathered. */
-        @Param("gathered")
+    public static class SecurityThroughputState extends SecurityBenchmarkState<StreamTrial> {
+        /** The send mode: each or batched. */
+        @Param("batched")
         public String sends;
 
-        private CreditedStream stream;
+        private CreditBasedStream stream;
 
-        /** Opens both ends, and checks every byte of some messages. */
+        /** Opens client and server, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
         public void open() {
-            trial = StreamTrial.open(settings(transport, Sends.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
+            trial = StreamTrial.open(
+                    settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
             stream = trial.stream();
         }
     }
 
     /**
-     * One round trip, each timed; the secondary rows {@code service} are of all.
-     *
-     * @return the message's sequence.
+     * Times one round trip and returns its sequence number. The secondary result {@code service} covers all round
+     * trips.
      */
     @Benchmark
     @BenchmarkMode(Mode.SampleTime)
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long closed(final PingPong ends) {
-        return ends.loop.recordedRoundTrip();
+    public long closed(final SecurityRoundTripState state) {
+        return state.loop.recordedRoundTrip();
     }
 
-    /**
-     * Messages one way until so many more have arrived.
-     *
-     * @param fates gets what else became of them.
-     * @return how many have arrived in this iteration.
-     */
+    /** Sends until another batch is acknowledged. Returns the number received in this iteration. */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
-    public long oneWay(final Stream ends, final ThroughputBenchmark.Fates fates) {
-        fates.trial = ends.trial;
-        return ends.stream.advance(BATCH);
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long oneWay(final SecurityThroughputState state, final ThroughputCounters counters) {
+        counters.trial = state.trial;
+        return state.stream.advance(BATCH_SIZE);
     }
 }

@@ -6,18 +6,19 @@ import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.JvmNotes;
-import io.fizeau.bench.fork.fixture.WarmUp;
-import io.fizeau.bench.jmh.Figure;
-import io.fizeau.bench.jmh.LatencyFigures;
+import io.fizeau.bench.fork.fixture.AdaptiveWarmUp;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.protocol.ServiceTime;
-import io.fizeau.bench.suite.balance.BalancedLoop;
-import io.fizeau.bench.suite.balance.Outcome;
+import io.fizeau.bench.suite.balance.BalancingResult;
+import io.fizeau.bench.suite.balance.LoadBalancingLoop;
+import io.fizeau.bench.suite.balance.LoadBalancingSettings;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,20 +32,20 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * The parameters of suites with simulated servers. These hold each request for its service time and use no processor for it, so ten of them
- * run on one thread.
+ * The parameters of suites with simulated servers. These delay each request by its service time without using CPU, so
+ * ten of them run on one thread.
  */
 @State(Scope.Thread)
-public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
+public abstract class SimulatedServersParams extends PinnedBenchmark {
     /** The transport's spec string. */
     @Param("tcp-nio")
     public String transport;
 
-    /** How many servers there are. */
+    /** The number of servers. */
     @Param("10")
     public int servers;
 
-    /** How long a server works on a request: constant:1ms, exponential:1ms, or bimodal:1ms/10ms. */
+    /** The service time: constant:1ms, exponential:1ms, or bimodal:1ms/10ms. */
     @Param("exponential:1ms")
     public String service;
 
@@ -52,23 +53,22 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
     @Param("32")
     public int messageBytes;
 
-    BalancedLoop loop;
-    private CpuSet allowed;
+    LoadBalancingLoop loop;
+    private CpuSet allowedCpus;
     private int iterations;
-    private List<Figure> warmUpMetrics = List.of();
+    private List<SecondaryMetric> warmUpMetrics = List.of();
 
     /**
-     * Checks what a row says of simulated servers, before anything is measured.
+     * Validates a row's simulated-server parameters, if it has any, before the run starts.
      *
-     * @param params of any row.
-     * @throws TransportException if a server, a policy, a load or a service time cannot be.
+     * @throws TransportException if the server count, policy, load or service time is invalid.
      */
-    public static void check(final Map<String, String> params) {
+    public static void validate(final Map<String, String> params) {
         if (!params.containsKey("servers") || !params.containsKey("load")) {
             return;
         }
         try {
-            new BalancedLoop.Settings(
+            new LoadBalancingSettings(
                     params.getOrDefault("policy", "random"),
                     Collections.nCopies(Integer.parseInt(params.get("servers")), 1.0),
                     1,
@@ -89,59 +89,60 @@ public abstract class SimulatedServersParams extends BaseBenchmark.Pinned {
             final int clients,
             final long staleNs,
             final double load,
-            final double slownessOfFirst) {
-        allowed = CpuAffinity.allowed();
-        final CpuPlacement placement = CpuPlacement.choose(clientCpu, serverCpu, allowed);
-        final CpuSet serving = CpuSet.of(placement.server(), allowed);
-        final List<Double> slowness = new ArrayList<>(Collections.nCopies(servers, 1.0));
-        slowness.set(0, slownessOfFirst);
-        loop = new BalancedLoop(
+            final double firstServerSlowdown) {
+        allowedCpus = CpuAffinity.allowed();
+        final CpuPlacement placement = CpuPlacement.choose(clientCpu, serverCpu, allowedCpus);
+        final CpuSet servingCpus = CpuSet.of(placement.server(), allowedCpus);
+        final List<Double> slowdowns = new ArrayList<>(Collections.nCopies(servers, 1.0));
+        slowdowns.set(0, firstServerSlowdown);
+        loop = new LoadBalancingLoop(
                 Transports.installed()
                         .resolve(TransportSpec.parse(transport)
                                 .with(
                                         CommonOptions.SENDS.name(),
-                                        Sends.GATHERED.name().toLowerCase(Locale.ROOT))),
-                new BalancedLoop.Settings(
+                                        SendMode.BATCHED.name().toLowerCase(Locale.ROOT))),
+                new LoadBalancingSettings(
                         policy,
-                        slowness,
+                        slowdowns,
                         clients,
                         staleNs,
                         ServiceTime.parse(service),
                         load,
                         messageBytes,
                         System.nanoTime()),
-                new PinnedThreads("balancing", serving),
-                error -> System.err.println(TransportException.textOf(error)));
+                new PinnedThreads("balancing", servingCpus),
+                error -> System.err.println(TransportException.messageOf(error)));
         final Map<String, String> notes = JvmNotes.of("client");
         notes.putAll(loop.serverNotes());
-        BenchProperties.read().notes().ifPresent(path -> ForkFiles.write(path, notes));
+        BenchProperties.read().notesFile().ifPresent(path -> ForkFiles.write(path, notes));
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }
 
     /** Starts an iteration's phase. The adaptive warm-up precedes the second one. */
     final void begin() {
         if (iterations++ == 1) {
-            warmUpMetrics = WarmUp.runInProcess(loop::begin, loop::next, loop::finish);
+            warmUpMetrics = AdaptiveWarmUp.runInProcess(loop::begin, loop::sendNext, loop::finish);
         }
         loop.begin();
     }
 
-    /** Leaves what became of the requests, and more. */
-    final void leave(final Outcome outcome, final List<Figure> more) {
-        final List<Figure> figures = new ArrayList<>(List.of(
-                Figure.mean(Metrics.MEAN_RESPONSE_TIME, outcome.latencies().meanNs()),
-                Figure.mean("balancing:expected", outcome.expectedNs(), "ns"),
-                Figure.mean("balancing:load", loop.load(), "share"),
-                Figure.mean("balancing:late", loop.latenessNs(), "ns")));
-        figures.addAll(more);
-        figures.addAll(warmUpMetrics);
-        LatencyFigures.ofClosed(outcome.latencies(), figures).leave();
+    /** Publishes the metrics of the outcome, followed by the given ones. */
+    final void publishMetrics(final BalancingResult outcome, final List<SecondaryMetric> extraMetrics) {
+        final List<SecondaryMetric> metrics = new ArrayList<>(List.of(
+                SecondaryMetric.mean(
+                        Metrics.MEAN_RESPONSE_TIME, outcome.latencies().meanNs()),
+                SecondaryMetric.mean("balancing:expected", outcome.expectedNs(), "ns"),
+                SecondaryMetric.mean("balancing:load", loop.load(), "fraction"),
+                SecondaryMetric.mean("balancing:scheduleLag", loop.scheduleLagNs(), "ns")));
+        metrics.addAll(extraMetrics);
+        metrics.addAll(warmUpMetrics);
+        IterationMetrics.ofClosedLoop(outcome.latencies(), metrics).publish();
     }
 
-    /** Closes all. */
+    /** Closes the clients and servers, and restores the CPU affinity. */
     @TearDown(Level.Trial)
     public void close() {
         loop.close();
-        CpuAffinity.set(allowed);
+        CpuAffinity.set(allowedCpus);
     }
 }

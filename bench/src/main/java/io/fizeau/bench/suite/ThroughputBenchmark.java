@@ -1,10 +1,9 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.Trial.StreamTrial;
-import io.fizeau.bench.fork.load.CreditedStream;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.bench.fork.fixture.StreamTrial;
+import io.fizeau.bench.fork.load.CreditBasedStream;
+import io.fizeau.core.settings.SendMode;
 import java.util.Locale;
-import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -14,14 +13,14 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * How many messages a second arrive at the server, when the client sends as fast as the transport takes them?
+ * Measures the max one-way throughput.
  *
- * <p>Counted where they arrive, by cumulative credit: what was sent and did not arrive counts for nothing. Its baselines are the
- * one-way loops in {@link BaselineBenchmark}.
+ * <p>The server counts messages and reports them through cumulative credits, so lost messages do not count. The
+ * baselines are the one-way loops in {@link BaselineBenchmark}.
  */
 @State(Scope.Thread)
-public class ThroughputBenchmark extends BaseBenchmark.TrialEnds<StreamTrial> {
-    private static final int BATCH = 1_000;
+public class ThroughputBenchmark extends TrialBenchmark<StreamTrial> {
+    private static final int BATCH_SIZE = 1_000;
 
     /** The transport's spec string. */
     @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})
@@ -31,46 +30,24 @@ public class ThroughputBenchmark extends BaseBenchmark.TrialEnds<StreamTrial> {
     @Param({"32", "256", "1024"})
     public int messageBytes;
 
-    /** Whether messages may travel together: each or gathered. */
-    @Param({"each", "gathered"})
+    /** The send mode: each or batched. */
+    @Param({"each", "batched"})
     public String sends;
 
-    private CreditedStream stream;
+    private CreditBasedStream stream;
 
-    /** What else became of the messages of an iteration. */
-    @State(Scope.Thread)
-    @AuxCounters(AuxCounters.Type.EVENTS)
-    public static class Fates {
-        StreamTrial trial;
-
-        /** {@return how many never arrived} */
-        public long lost() {
-            return trial.counts().lost();
-        }
-
-        /** {@return how often the transport did not take a message; it was offered again} */
-        public long refused() {
-            return trial.counts().refused();
-        }
-    }
-
-    /** Opens both ends, and checks every byte of some messages. */
+    /** Opens client and server, and verifies the full payload of a few messages. */
     @Setup(Level.Trial)
     public void open() {
-        trial = StreamTrial.open(settings(transport, Sends.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
+        trial = StreamTrial.open(settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
         stream = trial.stream();
     }
 
-    /**
-     * Messages one way until so many more have arrived.
-     *
-     * @param fates gets what else became of them.
-     * @return how many have arrived in this iteration.
-     */
+    /** Sends until another batch is acknowledged. Returns the number received in this iteration. */
     @Benchmark
-    @OperationsPerInvocation(BATCH)
-    public long oneWay(final Fates fates) {
-        fates.trial = trial;
-        return stream.advance(BATCH);
+    @OperationsPerInvocation(BATCH_SIZE)
+    public long oneWay(final ThroughputCounters counters) {
+        counters.trial = trial;
+        return stream.advance(BATCH_SIZE);
     }
 }

@@ -1,4 +1,4 @@
-/** The JMH benchmarks, nothing else. */
+/** The JMH benchmarks. */
 @NullMarked
 package io.fizeau.bench.suite;
 

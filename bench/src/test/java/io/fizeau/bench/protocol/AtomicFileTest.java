@@ -3,7 +3,6 @@ package io.fizeau.bench.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.protocol.ForkFiles.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,11 +28,12 @@ class AtomicFileTest {
     }
 
     @Test
-    void shouldLeaveNothingBehindIfItFails() throws IOException {
-        // A directory with something in it cannot be replaced, not even by root.
-        Path taken = Files.createDirectories(directory.resolve("a/b")).getParent();
+    void shouldDeleteTempFileOnFailure() throws IOException {
+        // A non-empty directory cannot be replaced, even by root.
+        Path nonEmptyDirectory =
+                Files.createDirectories(directory.resolve("a/b")).getParent();
 
-        assertThatThrownBy(() -> AtomicFile.write(taken, CONTENT)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> AtomicFile.write(nonEmptyDirectory, CONTENT)).isInstanceOf(IOException.class);
 
         assertThat(names()).containsExactly("a");
     }

@@ -8,26 +8,26 @@ import org.junit.jupiter.api.Test;
 
 class IdleDetectorTest {
     private final AtomicLong nowNs = new AtomicLong(Long.MAX_VALUE);
-    private final IdleDetector solitude = new IdleDetector(nowNs::get);
+    private final IdleDetector detector = new IdleDetector(nowNs::get);
 
     @Test
-    void shouldBeLongBeforeAnybodyHasCome() {
-        assertThat(solitude.isLong()).isTrue();
+    void shouldBeExpiredInitially() {
+        assertThat(detector.hasExpired()).isTrue();
     }
 
     @Test
-    void shouldBeLongOnlyASecondAfterSomebodyWasThere() {
-        solitude.end();
-        assertThat(solitude.isLong()).isFalse();
+    void shouldExpireOneSecondAfterLastActivity() {
+        detector.reset();
+        assertThat(detector.hasExpired()).isFalse();
         nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(999));
-        assertThat(solitude.isLong()).isFalse();
-        solitude.end();
-        assertThat(solitude.isLong()).isFalse();
+        assertThat(detector.hasExpired()).isFalse();
+        detector.reset();
+        assertThat(detector.hasExpired()).isFalse();
         nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(999));
-        assertThat(solitude.isLong()).isFalse();
+        assertThat(detector.hasExpired()).isFalse();
         nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
-        assertThat(solitude.isLong()).isTrue();
-        solitude.end();
-        assertThat(solitude.isLong()).isFalse();
+        assertThat(detector.hasExpired()).isTrue();
+        detector.reset();
+        assertThat(detector.hasExpired()).isFalse();
     }
 }

@@ -3,18 +3,19 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.fork.load.ClientEnd;
+import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.ControlChannel;
-import io.fizeau.bench.protocol.EchoHandler.Role;
+import io.fizeau.bench.fork.load.DeliveryThread;
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.LoadSettings;
-import io.fizeau.bench.protocol.LoadSettings.Check;
-import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.PeerMonitor;
+import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
-import io.fizeau.core.message.ControlFrame;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
@@ -40,37 +41,40 @@ final class ServerDrainIT {
     private static final int PHASE = 1;
 
     @ParameterizedTest
-    @ValueSource(strings = {"caller", "own"})
-    void shouldDeliverTheAnswersItHasGivenBeforeItCloses(final String driving) throws InterruptedException {
-        // Most answers wait at the server for room at the client, which does not read.
+    @ValueSource(strings = {"caller", "internal"})
+    void shouldDeliverPendingResponsesBeforeClosing(final String threadingMode) throws InterruptedException {
+        // Most responses are back-pressured at the server because the client does not read.
         final ConfiguredTransport transport =
-                Transports.installed().resolve("arq-selective?window=8&driving=" + driving);
-        final Client client = new Client();
+                Transports.installed().resolve("arq-selective?windowDatagrams=8&threading=" + threadingMode);
+        final CountingClient client = new CountingClient();
         try (ServerThread server = start(transport);
                 Node node = Transports.installed()
-                        .resolve("arq-selective?window=8&driving=caller")
+                        .resolve("arq-selective?windowDatagrams=8&threading=caller")
                         .open(NodeContext.named("client", error -> {}))) {
             final ControlChannel link = ControlChannel.connect(
-                    new ClientEnd(
+                    new ClientContext(
                             node,
                             server.address(),
-                            Driving.CALLER,
+                            ThreadingMode.CALLER,
                             new LoadSettings(
-                                    MESSAGE_BYTES, transport.guarantees(), Idle.YIELD, TimeUnit.SECONDS.toNanos(20)),
+                                    MESSAGE_BYTES,
+                                    transport.guarantees(),
+                                    IdleMode.YIELD,
+                                    TimeUnit.SECONDS.toNanos(20)),
                             RUN,
-                            PeerWatch.NONE),
+                            PeerMonitor.NONE),
                     client,
-                    ControlChannel.Delivering.LOOP);
+                    DeliveryThread.LOOP);
             client.link = link;
-            link.begin(Role.ECHO, Check.SEQUENCE, RUN, PHASE, 0);
+            link.begin(ServerRole.ECHO, MessageCheck.SEQUENCE, RUN, PHASE, 0);
             client.isReading = false;
-            final UnsafeBuffer message = new UnsafeBuffer(new byte[ControlFrame.BYTES]);
+            final UnsafeBuffer message = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
             for (int i = 0; i < MESSAGES; i++) {
                 BenchmarkFrame.writeHeader(message, 0, RUN, PHASE, i, 0, MESSAGE_BYTES);
                 send(node, link.connection(), message, MESSAGE_BYTES);
             }
-            ControlFrame.writeAsk(message, 100, RUN, PHASE); // the server counts what it has answered when it is asked
-            send(node, link.connection(), message, ControlFrame.BYTES);
+            ControlFrame.writeQuery(message, 100, RUN, PHASE); // the request makes the server publish its counters
+            send(node, link.connection(), message, ControlFrame.FRAME_BYTES);
             while (server.statistics().orElseThrow().messages() < MESSAGES) {
                 node.poll(1);
             }
@@ -83,20 +87,20 @@ final class ServerDrainIT {
             }
             closing.join();
 
-            assertThat(client.answers).isEqualTo(MESSAGES);
+            assertThat(client.responses).isEqualTo(MESSAGES);
         }
     }
 
     @Test
-    void shouldNotWaitLongerThanToldForAClientThatDoesNotRead() {
+    void shouldTimeOutDrainWhenClientDoesNotRead() {
         final ConfiguredTransport transport = Transports.installed().resolve("tcp-nio");
         try (ServerThread server = start(transport);
                 Node node = transport.open(NodeContext.named("client", error -> {}))) {
-            final Connection connection = node.connect(server.address(), new Client());
+            final Connection connection = node.connect(server.address(), new CountingClient());
             while (connection.state() == ConnectionState.CONNECTING) {
                 node.poll(1);
             }
-            server.drain(Duration.ofMillis(50)); // ends, although nobody polls the client
+            server.drain(Duration.ofMillis(50)); // returns although the client is not polled
 
             assertThat(connection.state()).isEqualTo(ConnectionState.OPEN);
         }
@@ -111,7 +115,7 @@ final class ServerDrainIT {
         return ServerThread.start(
                 transport,
                 transport.loopbackAddress(),
-                new ServerSettings(OptionalInt.empty(), CpuSet.of(0), Idle.YIELD));
+                new ServerSettings(OptionalInt.empty(), CpuSet.of(0), IdleMode.YIELD));
     }
 
     private static void send(
@@ -121,11 +125,11 @@ final class ServerDrainIT {
         }
     }
 
-    /** Counts answers, when it reads. */
-    private static final class Client implements ConnectionHandler {
+    /** Counts responses while reading is enabled. */
+    private static final class CountingClient implements ConnectionHandler {
         private ControlChannel link;
         private boolean isReading = true;
-        private int answers;
+        private int responses;
 
         @Override
         public Delivery onMessage(
@@ -136,7 +140,7 @@ final class ServerDrainIT {
             if (ControlFrame.isControl(buffer, offset, length)) {
                 link.onControl(buffer, offset);
             } else {
-                answers++;
+                responses++;
             }
             return Delivery.CONSUMED;
         }

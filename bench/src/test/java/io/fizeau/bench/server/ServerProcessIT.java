@@ -3,19 +3,18 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.ClosedLoop;
-import io.fizeau.bench.protocol.LoadSettings.Check;
-import io.fizeau.bench.server.ServerStatistics.ServerNoise;
+import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.JvmManifest;
-import io.fizeau.core.settings.Idle;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.SendMode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.Socket;
@@ -28,20 +27,20 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The server in a process of its own: what it tells, and that it never outlives whoever started it. */
+/** Tests the reports of a server process, and that it never outlives its parent. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServerProcessIT {
     private static final ServerSettings UNPINNED =
-            new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), Idle.YIELD);
+            new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), IdleMode.YIELD);
 
     @Test
-    void shouldTellWhereItListensAndWhatItDid() {
+    void shouldReportAddressAndStatistics() {
         try (ServerProcess server = ServerProcess.start("tcp-nio", "auto", UNPINNED)) {
             assertThat(server.address().text()).startsWith("127.0.0.1:");
             assertThat(server.isAlive()).isTrue();
             assertThat(server.notes())
                     .containsEntry("serverCpu", "none")
-                    .containsEntry("serverDriving", "caller")
+                    .containsEntry("serverThreading", "caller")
                     .containsEntry("serverWaits", "yield");
             assertThat(server.statistics()).hasValueSatisfying(statistics -> {
                 assertThat(statistics.messages()).isZero();
@@ -51,27 +50,27 @@ class ServerProcessIT {
     }
 
     @Test
-    void shouldTellWhatDisturbedItAndWhichJvmItIs() {
+    void shouldReportNoiseAndJvmManifest() {
         try (ServerProcess server = ServerProcess.start("tcp-nio", "auto", UNPINNED)) {
-            assertThat(ServerNoise.parse(server.endNoise())).isEmpty();
-            server.beginNoise();
-            assertThat(ServerNoise.parse(server.endNoise()))
+            assertThat(ServerNoise.parse(server.stopNoiseMeasurement())).isEmpty();
+            server.startNoiseMeasurement();
+            assertThat(ServerNoise.parse(server.stopNoiseMeasurement()))
                     .hasValueSatisfying(noise -> assertThat(noise.durationNs()).isPositive());
             assertThat(server.manifest())
                     .containsEntry("collector", JvmManifest.read().get("collector"))
                     .containsKeys("javaVersion", "flag.MaxHeapSize");
-            // The answers did not get out of step.
+            // Requests and responses are still in sync.
             assertThat(server.statistics()).isPresent();
         }
     }
 
     @Test
-    void shouldCountARefusedPeerOnce() throws Exception {
+    void shouldCountRejectedPeerOnce() throws Exception {
         try (ServerProcess server = ServerProcess.start("tcp-nio", "auto", UNPINNED)) {
             final HostPort address = (HostPort) server.address();
-            try (Socket stranger = new Socket(address.host(), address.port())) {
-                stranger.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                assertThat(isClosed(stranger)).isTrue();
+            try (Socket invalidPeer = new Socket(address.host(), address.port())) {
+                invalidPeer.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertThat(isClosed(invalidPeer)).isTrue();
             }
             assertThat(server.statistics())
                     .hasValueSatisfying(
@@ -79,27 +78,27 @@ class ServerProcessIT {
         }
     }
 
-    private static boolean isClosed(final Socket stranger) throws IOException {
+    private static boolean isClosed(final Socket invalidPeer) throws IOException {
         try {
-            return stranger.getInputStream().read() < 0;
+            return invalidPeer.getInputStream().read() < 0;
         } catch (final SocketException e) {
             return true; // reset, because not all that it sent was read
         }
     }
 
     @Test
-    void shouldBeGoneWhenItIsClosed() {
+    void shouldExitWhenClosed() {
         final ServerProcess server = ServerProcess.start("tcp-nio", "auto", UNPINNED);
         server.close();
         server.close();
         assertThat(server.handle().isAlive()).isFalse();
         assertThat(server.statistics()).isEmpty();
-        assertThat(server.endNoise()).startsWith("unavailable: ");
+        assertThat(server.stopNoiseMeasurement()).startsWith("unavailable: ");
         assertThat(server.manifest()).containsKey("server");
     }
 
     @Test
-    void shouldPassOnWhyItDoesNotComeUp() {
+    void shouldPropagateStartupError() {
         assertThatThrownBy(() -> ServerProcess.start("tcp-nio", "192.0.2.1:0", UNPINNED))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("192.0.2.1");
@@ -109,12 +108,12 @@ class ServerProcessIT {
     }
 
     @Test
-    void shouldEndTheLoopWithinSecondsWhenItIsKilled() {
+    void shouldFailLoopWithinSecondsWhenKilled() {
         final List<ProcessHandle> before = children();
-        try (BenchmarkFixture ends = new BenchmarkFixture(
-                new TrialSettings("tcp-nio", Sends.EACH, 32, TrialSettings.PROCESS, "none", "none"))) {
-            final ClosedLoop loop = ends.connectClosedLoop();
-            loop.begin(Check.SEQUENCE);
+        try (BenchmarkFixture fixture = new BenchmarkFixture(
+                new TrialSettings("tcp-nio", SendMode.EACH, 32, TrialSettings.PROCESS, "none", "none"))) {
+            final ClosedLoop loop = fixture.connectClosedLoop();
+            loop.begin(MessageCheck.SEQUENCE);
             loop.roundTrip();
             final List<ProcessHandle> started = children();
             started.removeAll(before);
@@ -132,12 +131,12 @@ class ServerProcessIT {
     }
 
     @Test
-    void shouldEndWhenItsParentIsKilled() throws Exception {
+    void shouldExitWhenParentIsKilled() throws Exception {
         final BenchProperties properties = BenchProperties.read();
         final List<String> command = new ArrayList<>();
         command.add(properties.javaHome().resolve("bin/java").toString());
         command.addAll(BenchmarkJvm.flags());
-        command.addAll(List.of("-cp", properties.classPath(), Parent.class.getName()));
+        command.addAll(List.of("-cp", properties.classPath(), ParentProcessMain.class.getName()));
         final Process parent = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -157,9 +156,9 @@ class ServerProcessIT {
         return new ArrayList<>(ProcessHandle.current().children().toList());
     }
 
-    /** Starts a server, tells its process, and waits to be killed. */
-    static final class Parent {
-        private Parent() {}
+    /** Starts a server, prints its PID, and waits to be killed. */
+    static final class ParentProcessMain {
+        private ParentProcessMain() {}
 
         public static void main(final String[] args) throws InterruptedException {
             try (ServerProcess server = ServerProcess.start("tcp-nio", "auto", UNPINNED)) {

@@ -3,8 +3,8 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Idle;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.SendMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,11 +12,11 @@ class ServerSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "tcp-nio,                     GATHERED, SPIN",
-        "aeron-udp?threading=invoker, GATHERED, SPIN",
-        "aeron-udp?threading=shared,  GATHERED, YIELD",
-        "aeron-udp?threading=shared,  EACH,     SPIN"
+        "aeron-udp?driverThreading=invoker, GATHERED, SPIN",
+        "aeron-udp?driverThreading=shared,  GATHERED, YIELD",
+        "aeron-udp?driverThreading=shared,  EACH,     SPIN"
     })
-    void shouldYieldOnlyToTheThreadsOfAMediaDriver(String spec, Sends sends, Idle expected) {
+    void shouldYieldOnlyToTheThreadsOfAMediaDriver(String spec, SendMode sends, IdleMode expected) {
         assertThat(ServerSettings.preferredIdle(Transports.installed().resolve(spec), sends))
                 .isEqualTo(expected);
     }

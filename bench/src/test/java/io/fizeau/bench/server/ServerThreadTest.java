@@ -6,20 +6,20 @@ import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.List;
 import java.util.Objects;
@@ -37,20 +37,20 @@ class ServerThreadTest {
 
     @Test
     void shouldReturnToTheNodeAsSoonAsTheOnlyConnectionCloses() throws InterruptedException {
-        final Closing stub = new Closing();
+        final ClosingTransport stub = new ClosingTransport();
         try (ServerThread server = ServerThread.start(
                 Transports.of(List.of(stub), List.of()).resolve("closing"),
                 HostPort.loopback(),
-                new ServerSettings(OptionalInt.empty(), CpuSet.of(0), Idle.YIELD))) {
-            assertThat(stub.isPolledAfterwards.await(30, TimeUnit.SECONDS)).isTrue();
+                new ServerSettings(OptionalInt.empty(), CpuSet.of(0), IdleMode.YIELD))) {
+            assertThat(stub.polledAfterClose.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(stub.connectionPolls).isEqualTo(POLLS_BEFORE_CLOSE);
             assertThat(server.isAlive()).isTrue();
         }
     }
 
-    /** Its node's first poll accepts a connection, which closes at its fifth poll. */
-    private static final class Closing implements Transport {
-        private final CountDownLatch isPolledAfterwards = new CountDownLatch(1);
+    /** A transport whose node accepts a connection on its first poll. The connection closes on its fifth poll. */
+    private static final class ClosingTransport implements Transport {
+        private final CountDownLatch polledAfterClose = new CountDownLatch(1);
         private volatile int connectionPolls;
 
         @Override
@@ -69,8 +69,8 @@ class ServerThreadTest {
         }
 
         @Override
-        public DrivingSupport driving(final Settings settings) {
-            return DrivingSupport.BOTH;
+        public ThreadingSupport threadingSupport(final Settings settings) {
+            return ThreadingSupport.BOTH;
         }
 
         @Override
@@ -85,35 +85,35 @@ class ServerThreadTest {
     }
 
     private static final class ClosingNode implements Node {
-        private final Closing stub;
+        private final ClosingTransport stub;
         private @Nullable ConnectionHandler handler;
         private @Nullable ClosingConnection connection;
 
-        ClosingNode(final Closing stub) {
+        ClosingNode(final ClosingTransport stub) {
             this.stub = stub;
         }
 
         @Override
-        public Listener listen(final Address address, final ConnectionHandler toTell) {
-            handler = toTell;
-            return new Silent(address);
+        public Listener listen(final Address address, final ConnectionHandler connectionHandler) {
+            handler = connectionHandler;
+            return new NoOpListener(address);
         }
 
         @Override
-        public Connection connect(final Address address, final ConnectionHandler toTell) {
+        public Connection connect(final Address address, final ConnectionHandler connectionHandler) {
             throw new UnsupportedOperationException();
         }
 
         @Override
         public int poll(final int limit) {
-            final ConnectionHandler told = Objects.requireNonNull(handler);
+            final ConnectionHandler connectionHandler = Objects.requireNonNull(handler);
             if (connection == null) {
-                connection = new ClosingConnection(stub, told);
-                told.onOpen(connection);
+                connection = new ClosingConnection(stub, connectionHandler);
+                connectionHandler.onOpen(connection);
                 return 1;
             }
             if (connection.state() == ConnectionState.CLOSED) {
-                stub.isPolledAfterwards.countDown();
+                stub.polledAfterClose.countDown();
             }
             return 0;
         }
@@ -124,10 +124,10 @@ class ServerThreadTest {
         }
     }
 
-    private record Silent(Address address) implements Listener {
+    private record NoOpListener(Address address) implements Listener {
         @Override
-        public Driving driving() {
-            return Driving.CALLER;
+        public ThreadingMode threadingMode() {
+            return ThreadingMode.CALLER;
         }
 
         @Override
@@ -147,11 +147,11 @@ class ServerThreadTest {
     }
 
     private static final class ClosingConnection implements Connection {
-        private final Closing stub;
+        private final ClosingTransport stub;
         private final ConnectionHandler handler;
         private @Nullable Object attachment;
 
-        ClosingConnection(final Closing stub, final ConnectionHandler handler) {
+        ClosingConnection(final ClosingTransport stub, final ConnectionHandler handler) {
             this.stub = stub;
             this.handler = handler;
         }
@@ -186,8 +186,8 @@ class ServerThreadTest {
         }
 
         @Override
-        public Driving driving() {
-            return Driving.CALLER;
+        public ThreadingMode threadingMode() {
+            return ThreadingMode.CALLER;
         }
 
         @Override

@@ -55,9 +55,9 @@ class AllocationIT {
                 "RoundTripBenchmark.closed",
                 "OpenLoopBenchmark.offered",
                 "ConnectionBenchmark.echoed",
-                "ConnectionBenchmark.fannedOut"
+                "ConnectionBenchmark.fanOut"
             })
-    void shouldReportWhatALayerAllocates(final String benchmark) throws RunnerException {
+    void shouldReportLayerAllocation(final String benchmark) throws RunnerException {
         final RunResult result = run(benchmark, "faulty?allocate=" + BYTES);
 
         assertThat(min(result, "client:alloc.norm")).as("client").isCloseTo(BYTES, withinPercentage(5));
@@ -79,7 +79,7 @@ class AllocationIT {
                         .param("messageBytes", "256")
                         .param("sends", "each")
                         .param("rate", "10k")
-                        .param("codec", "by-hand")
+                        .param("codec", "hand-written")
                         .param("connections", "1")
                         .param("receivers", "1")
                         .param("impair", "none")

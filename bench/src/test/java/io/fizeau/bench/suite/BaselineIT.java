@@ -19,12 +19,12 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Each baseline as a JMH user runs it, only shorter, so that none of them rots. */
+/** Runs each baseline briefly through JMH, as a smoke test. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BaselineIT {
     @ParameterizedTest
     @ValueSource(strings = {"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})
-    void shouldMeasureRoundTripsByHand(final String loop) throws RunnerException {
+    void shouldMeasureRoundTripBaseline(final String loop) throws RunnerException {
         final RunResult result = run(options("closed$").param("loop", loop).param("messageBytes", "32"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
         assertThat(secondary(result, "server:messages")).isPositive();
@@ -32,7 +32,7 @@ class BaselineIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"aeron-ipc", "inproc"})
-    void shouldMeasureBatchesByHand(final String loop) throws RunnerException {
+    void shouldMeasureBatchBaseline(final String loop) throws RunnerException {
         assertThat(run(options("closedBatch").param("loop", loop).param("messageBytes", "1024"))
                         .getPrimaryResult()
                         .getScore())
@@ -42,12 +42,12 @@ class BaselineIT {
     @ParameterizedTest
     @CsvSource({
         "tcp-nio, each, 32",
-        "tcp-nio, gathered, 1024",
+        "tcp-nio, batched, 1024",
         "aeron-udp, each, 32",
-        "aeron-udp, gathered, 1024",
-        "aeron-ipc, gathered, 256"
+        "aeron-udp, batched, 1024",
+        "aeron-ipc, batched, 256"
     })
-    void shouldCountMessagesOneWayByHand(final String loop, final String sends, final String messageBytes)
+    void shouldMeasureThroughputBaseline(final String loop, final String sends, final String messageBytes)
             throws RunnerException {
         final RunResult result =
                 run(options("oneWay").param("loop", loop).param("sends", sends).param("messageBytes", messageBytes));
@@ -56,12 +56,12 @@ class BaselineIT {
     }
 
     @Test
-    void shouldMeasureWhatTheClockCosts() throws RunnerException {
+    void shouldMeasureClockCost() throws RunnerException {
         assertThat(run(options("clockCost")).getPrimaryResult().getScore()).isPositive();
     }
 
     @Test
-    void shouldMeasureTheTickOfTheClock() throws RunnerException {
+    void shouldMeasureClockResolution() throws RunnerException {
         assertThat(secondary(run(options("clockTick")), "tick")).isPositive();
     }
 

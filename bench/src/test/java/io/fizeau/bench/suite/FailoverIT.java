@@ -47,7 +47,7 @@ class FailoverIT {
             result = new Runner(new OptionsBuilder()
                             .include("FailoverBenchmark")
                             .addProfiler(LatencyProfiler.class)
-                            .param("transport", "tcp-nio+raft?timeout=100ms")
+                            .param("transport", "tcp-nio+raft?electionTimeout=100ms")
                             .param("fault", "leader-stops")
                             .forks(0)
                             .warmupIterations(0)

@@ -6,11 +6,11 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,11 +20,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
-/** The conformance kit's faulty transports, as a fork finds them: what the suites must notice. */
+/** Exposes the TCK's faulty transports to forks, to test that the suites detect their faults. */
 public final class FaultyTransport implements Transport {
     private static final Map<Fault, MemoryTransport> NETWORKS = new EnumMap<>(Fault.class);
-    private static final Option<Fault> FAULT = Option.choice("fault", Fault.class, Fault.NONE, "what goes wrong");
-    private static final Option<Boolean> RELIABLE = Option.flag("reliable", true, "whether it promises to deliver");
+    private static final Option<Fault> FAULT = Option.choice("fault", Fault.class, Fault.NONE, "the fault to inject");
+    private static final Option<Boolean> RELIABLE = Option.flag("reliable", true, "whether it guarantees delivery");
     private static final Option<Integer> ALLOCATE =
             Option.integer("allocate", 0, 0, 1 << 20, "bytes that a layer allocates per send");
     private static final Transport CORRECT = new MemoryTransport(Fault.NONE);
@@ -53,8 +53,8 @@ public final class FaultyTransport implements Transport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return CORRECT.driving(settings);
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return CORRECT.threadingSupport(settings);
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.transports.link.Link;
-import io.fizeau.transports.link.LinkControl;
+import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
@@ -17,16 +17,17 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * One fork of one row over a link, in the namespace in which this is the first process: a run in small. Prints each row as {@code row
- * LABEL VALUE}, and what the link and the fork noted as {@code note NAME VALUE}.
+ * A minimal run: one fork of one row over a link, started as the first process of a network namespace. Prints each
+ * result as {@code row LABEL VALUE}, and each note of the link as {@code note NAME VALUE}.
  */
 final class ImpairedRun {
     private ImpairedRun() {}
 
     /**
-     * Runs it.
+     * Runs the benchmark.
      *
-     * @param args the link's kind, the benchmark, the notes' path, the milliseconds of an iteration, and parameters as name=value.
+     * @param args the link type, the benchmark, the notes file, the iteration time in ms, then parameters as
+     *     name=value.
      */
     public static void main(final String[] args) throws RunnerException {
         final ChainedOptionsBuilder options = new OptionsBuilder()
@@ -50,10 +51,11 @@ final class ImpairedRun {
             rtoMin = name.equals("rtoMin") ? Duration.ofMillis(Long.parseLong(value.replace("ms", ""))) : rtoMin;
         }
         try (Link link = Links.named(args[0]).open();
-                LinkControl control = LinkControl.serve(link, Throwable::printStackTrace)) {
-            link.tcp(TcpRoute.of(congestion, rtoMin, false));
+                LinkControlServer control = LinkControlServer.serve(link, Throwable::printStackTrace)) {
+            link.configureTcp(TcpRoute.of(congestion, rtoMin, false));
             link.apply(impairment);
-            options.jvmArgsAppend("-D" + LinkControl.PROPERTY + '=' + control.path(), "-Dfizeau.notes=" + args[2]);
+            options.jvmArgsAppend(
+                    "-D" + LinkControlServer.PROPERTY + '=' + control.path(), "-Dfizeau.notes=" + args[2]);
             final RunResult result =
                     List.copyOf(new Runner(options.build()).run()).get(0);
             System.out.println("row score " + result.getPrimaryResult().getScore());

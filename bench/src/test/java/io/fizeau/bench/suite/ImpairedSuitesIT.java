@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Links;
-import io.fizeau.transports.link.namespace.Namespace;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,29 +22,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The suites over a bad link as a run has them, only shorter: over a TUN device in a namespace. */
+/** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ImpairedSuitesIT {
     private static final String LINK = "tun";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Map<String, Double> rows = new LinkedHashMap<>();
     private Map<String, String> notes = new LinkedHashMap<>();
 
     @BeforeAll
-    static void needsTheLink() {
+    static void assumeLinkAvailable() {
         final Availability availability = Links.named(LINK).availability();
         if (!availability.isAvailable()) {
-            System.err.println("SKIPPED: the suites over a bad link, for link=" + LINK + " cannot run here: "
+            System.err.println("SKIPPED: the impaired-link suites, because link=" + LINK + " is unavailable: "
                     + availability.reason());
         }
         assumeTrue(availability.isAvailable(), availability::reason);
     }
 
     @Test
-    void shouldShowWhatLossDoesToTcp() throws Exception {
+    void shouldMeasureTcpLossRecovery() throws Exception {
         run(
                 "LossRecoveryBenchmark.offered",
                 2_000,
@@ -55,12 +55,10 @@ class ImpairedSuitesIT {
 
         assertThat(linkLosses()).isPositive();
         assertThat(rows.get("tcp:RetransSegs")).isPositive();
-        assertThat(rows).containsKeys("response:p50", "hit.estimated", "tcpinfo.client:rtt", "theory:extra.sack");
-        assertThat(rows.get("hit.estimated:count")).isPositive();
-        assertThat(rows.get("hit.estimated:share")).isBetween(0.001, 0.9);
-        assertThat(rows.get("ledger:lost"))
-                .as("TCP repairs what the link loses")
-                .isZero();
+        assertThat(rows).containsKeys("response:p50", "affected.estimated", "tcpinfo.client:rtt", "model:extra.sack");
+        assertThat(rows.get("affected.estimated:count")).isPositive();
+        assertThat(rows.get("affected.estimated:fraction")).isBetween(0.001, 0.9);
+        assertThat(rows.get("messages:lost")).as("TCP recovers all losses").isZero();
         assertThat(rows.get("response:p50")).isGreaterThan(2e6);
         assertThat(note("tcpCongestion")).isEqualTo("cubic");
         assertThat(note("tcpCongestionServer")).isEqualTo("cubic");
@@ -68,7 +66,7 @@ class ImpairedSuitesIT {
     }
 
     @Test
-    void shouldShowWhatLossDoesToAeron() throws Exception {
+    void shouldMeasureAeronLossRecovery() throws Exception {
         run("LossRecoveryBenchmark.closed", 2_000, "transport=aeron-udp", "impair=loss=5%:delay=1ms:seed=42");
 
         assertThat(linkLosses()).isPositive();
@@ -76,25 +74,24 @@ class ImpairedSuitesIT {
                 .isPositive();
         assertThat(rows.get("aeron.client:naksSent") + rows.get("aeron.server:naksSent"))
                 .isPositive();
-        assertThat(rows).containsKeys("service:p50", "hit.estimated:count", "theory:extra.tail");
+        assertThat(rows).containsKeys("service:p50", "affected.estimated:count", "model:extra.tail");
         assertThat(rows).doesNotContainKey("tcp:RetransSegs");
-        assertThat(note("clientSettings")).contains("window=131072");
-        assertThat(note("serverSettings")).contains("window=131072");
+        assertThat(note("clientSettings")).contains("windowBytes=131072");
+        assertThat(note("serverSettings")).contains("windowBytes=131072");
     }
 
     @Test
-    void shouldKnowWhichMessagesALossHitWhereTracesTell() throws Exception {
+    void shouldIdentifyLossAffectedMessagesFromTraces() throws Exception {
         run("LossRecoveryBenchmark.offered", 2_000, "transport=arq-selective", "impair=loss=5%:delay=1ms:seed=42");
 
         assertThat(linkLosses()).isPositive();
-        assertThat(rows.get("ledger:lost")).isZero();
-        assertThat(rows.get("datagrams.client:resent") + rows.get("datagrams.server:resent"))
+        assertThat(rows.get("messages:lost")).isZero();
+        assertThat(rows.get("datagrams.client:retransmitted") + rows.get("datagrams.server:retransmitted"))
                 .isPositive();
         assertThat(rows.get("datagrams.client:corrupt")).isZero();
-        assertThat(rows).containsKeys("hit.known", "hit.estimated:count");
-        // A lost acknowledgement hits nobody, and no more messages are hit than packets are lost, but for those sent
-        // again for nothing.
-        assertThat(rows.get("hit.known:count"))
+        assertThat(rows).containsKeys("affected.traced", "affected.estimated:count");
+        // A lost ACK affects no message. Affected messages cannot outnumber lost packets plus spurious retransmissions.
+        assertThat(rows.get("affected.traced:count"))
                 .isBetween(
                         linkLosses() / 4.0,
                         linkLosses()
@@ -106,19 +103,19 @@ class ImpairedSuitesIT {
 
     @Tag("alone")
     @Test
-    void shouldRetransmitNothingToSpeakOfWhereNothingIsLost() throws Exception {
+    void shouldReportLowWireOverheadWithoutLoss() throws Exception {
         run("GoodputBenchmark.oneWay", 2_000, "transport=tcp-nio", "impair=delay=1ms", "congestion=reno");
 
         assertThat(linkLosses()).isZero();
         assertThat(rows.get("goodput")).isPositive();
         assertThat(rows.get("wire:perPayloadByte")).isBetween(1.0, 2.0);
-        assertThat(rows).doesNotContainKey("theory:mathis");
+        assertThat(rows).doesNotContainKey("model:mathis");
         assertThat(note("tcpCongestion")).isEqualTo("reno");
     }
 
     @Tag("alone")
     @Test
-    void shouldSetGoodputBesideTheory() throws Exception {
+    void shouldCompareGoodputWithModel() throws Exception {
         run(
                 "GoodputBenchmark.oneWay",
                 3_000,
@@ -128,13 +125,13 @@ class ImpairedSuitesIT {
 
         assertThat(rows.get("goodput:retransmissions")).isPositive();
         assertThat(rows.get("goodput:lost")).isZero();
-        assertThat(rows).containsKeys("theory:mathis", "theory:pftk", "goodput:spurious");
-        assertThat(rows.get("goodput")).isBetween(rows.get("theory:mathis") / 10, rows.get("theory:mathis") * 10);
+        assertThat(rows).containsKeys("model:mathis", "model:pftk", "goodput:spurious");
+        assertThat(rows.get("goodput")).isBetween(rows.get("model:mathis") / 10, rows.get("model:mathis") * 10);
     }
 
     @Tag("alone")
     @Test
-    void shouldFindTheBandwidthUpToWhichCompressionPays() throws Exception {
+    void shouldFindCompressionBreakEvenBandwidth() throws Exception {
         run(
                 "CompressionBenchmark.oneWay",
                 500,
@@ -144,18 +141,18 @@ class ImpairedSuitesIT {
                 "congestion=cubic");
 
         assertThat(rows.get("compression:ratio")).isBetween(2.0, 3.5);
-        final double computed = rows.get("compression:computed");
-        assertThat(rows.get("compression:single")).isLessThan(computed);
+        final double computed = rows.get("compression:predictedBreakEven");
+        assertThat(rows.get("compression:latencyBreakEven")).isLessThan(computed);
         assertThat(rows.get("compression:breakEven")).isBetween(computed / 3, computed * 3);
     }
 
     @Tag("alone")
     @Test
-    void shouldTellHowSoonMessagesComeAgainAfterABlackout() throws Exception {
-        // Where a thread had to wait for a processor, what piled up before the blackout is delivered at once, and the
-        // earlier rate is not the one that was offered: a run that was held up so is made again.
-        double earlierRate = 0;
-        for (int i = 0; i < 3 && (earlierRate < 500 || earlierRate > 1100); i++) {
+    void shouldMeasureRecoveryTimeAfterBlackout() throws Exception {
+        // After a thread was preempted, its backlog is delivered in a burst, which distorts the rate before the
+        // blackout. Retry such runs.
+        double priorRate = 0;
+        for (int i = 0; i < 3 && (priorRate < 500 || priorRate > 1100); i++) {
             rows.clear();
             run(
                     "BlackoutBenchmark.streamed",
@@ -164,11 +161,11 @@ class ImpairedSuitesIT {
                     "impair=delay=1ms",
                     "blackout=200ms",
                     "rate=1k");
-            earlierRate = rows.get("blackout:earlierRate");
+            priorRate = rows.get("blackout:priorRate");
         }
 
-        assertThat(rows.get("blackout:lasted")).isBetween(199.0, 260.0);
-        assertThat(earlierRate).isBetween(500.0, 1100.0);
+        assertThat(rows.get("blackout:duration")).isBetween(199.0, 260.0);
+        assertThat(priorRate).isBetween(500.0, 1100.0);
         assertThat(rows.get("blackout:unrecovered")).isZero();
         assertThat(rows.get("untraced")).isZero();
         assertThat(rows.get("blackout:first")).isBetween(0.0, 5_000.0);
@@ -182,7 +179,7 @@ class ImpairedSuitesIT {
 
     private String note(final String name) throws IOException {
         final JsonNode all =
-                new ObjectMapper().readTree(folder.resolve("notes.json").toFile());
+                new ObjectMapper().readTree(directory.resolve("notes.json").toFile());
         return all.path(name).asText();
     }
 
@@ -197,15 +194,15 @@ class ImpairedSuitesIT {
                 ImpairedRun.class.getName(),
                 LINK,
                 benchmark,
-                folder.resolve("notes.json").toString(),
+                directory.resolve("notes.json").toString(),
                 Integer.toString(milliseconds)));
         command.addAll(List.of(params));
-        final Path out = folder.resolve("out.txt");
-        final Process process = Namespace.start(
+        final Path out = directory.resolve("out.txt");
+        final Process process = NetworkNamespace.start(
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(out.toFile()));
         try {
             assertThat(process.waitFor(150, TimeUnit.SECONDS))
-                    .as("ends in time")
+                    .as("terminates in time")
                     .isTrue();
         } finally {
             process.destroyForcibly();
@@ -213,11 +210,11 @@ class ImpairedSuitesIT {
         final String text = Files.readString(out);
         assertThat(process.exitValue()).as(text).isZero();
         for (final String line : text.lines().toList()) {
-            final String[] words = line.split(" ", 3);
-            if (words.length == 3 && words[0].equals("row")) {
-                rows.put(words[1], Double.valueOf(words[2]));
-            } else if (words.length == 3 && words[0].equals("note")) {
-                notes.put(words[1], words[2]);
+            final String[] tokens = line.split(" ", 3);
+            if (tokens.length == 3 && tokens[0].equals("row")) {
+                rows.put(tokens[1], Double.valueOf(tokens[2]));
+            } else if (tokens.length == 3 && tokens[0].equals("note")) {
+                notes.put(tokens[1], tokens[2]);
             }
         }
         System.out.println(benchmark + ' ' + List.of(params) + '\n' + text);

@@ -29,7 +29,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** The open loop as a JMH user runs it, only shorter: one or two forks of two iterations. */
+/** Runs a shortened open loop through JMH: one or two forks of two iterations. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OpenLoopIT {
     private static final int ITERATIONS = 2;
@@ -40,7 +40,7 @@ class OpenLoopIT {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -60,22 +60,23 @@ class OpenLoopIT {
         final LatencyResult response =
                 (LatencyResult) result.getSecondaryResults().get("response");
 
-        final double due = score(result, "ledger:due");
-        assertThat(due).isPositive();
-        assertThat(score(result, "ledger:accepted") + score(result, "ledger:unsent"))
-                .isEqualTo(due);
-        assertThat(score(result, "ledger:onTime") + score(result, "ledger:late") + score(result, "ledger:lost"))
-                .isEqualTo(score(result, "ledger:accepted"));
-        assertThat(score(result, "ledger:corrupt")).isZero();
-        // Some 400 messages in an iteration: what the instrument copies at its end would be 20 kB and more for each.
+        final double scheduled = score(result, "messages:scheduled");
+        assertThat(scheduled).isPositive();
+        assertThat(score(result, "messages:accepted") + score(result, "messages:unsent"))
+                .isEqualTo(scheduled);
+        assertThat(score(result, "messages:onTime") + score(result, "messages:late") + score(result, "messages:lost"))
+                .isEqualTo(score(result, "messages:accepted"));
+        assertThat(score(result, "messages:corrupt")).isZero();
+        // An iteration has about 400 messages. Counting the harness's copies at its end would add over 20 kB per
+        // message.
         assertThat(score(result, "client:alloc.norm")).isBetween(0.0, 15_000.0);
-        // Every message that fell due in any iteration of any fork stands in the merged distribution.
-        assertThat((double) response.distribution().count()).isEqualTo(due);
+        // The merged distribution contains every scheduled message of all iterations and forks.
+        assertThat((double) response.distribution().count()).isEqualTo(scheduled);
         assertThat(score(result, "response:p50"))
                 .isEqualTo((double) response.distribution().percentileNs(50));
 
         final Histogram logged = new Histogram(3);
-        try (Stream<Path> files = Files.list(folder.resolve("hlog"))) {
+        try (Stream<Path> files = Files.list(directory.resolve("hlog"))) {
             for (final Path file :
                     files.filter(f -> f.toString().endsWith("-response.hlog")).toList()) {
                 assertThat(addAll(file, logged)).isEqualTo(ITERATIONS);
@@ -83,12 +84,12 @@ class OpenLoopIT {
         }
         assertThat((double) logged.getTotalCount())
                 .as("in the logs of all forks")
-                .isEqualTo(due);
+                .isEqualTo(scheduled);
         assertThat(logged.getValueAtPercentile(50))
                 .isEqualTo(response.distribution().percentileNs(50));
 
         final JsonNode json = new ObjectMapper()
-                .readTree(folder.resolve("result.json").toFile())
+                .readTree(directory.resolve("result.json").toFile())
                 .get(0)
                 .get("secondaryMetrics");
         assertThat(json.get("response:p50").get("rawData"))
@@ -99,15 +100,15 @@ class OpenLoopIT {
 
     @ParameterizedTest
     @CsvSource({"inproc, 1, yield|spin", "tcp-blocking, 3, blocks"})
-    void shouldNoteHowItsOwnThreadsWait(final String transport, final int receivers, final String how)
-            throws Exception {
-        final Path notes = folder.resolve("notes.json");
+    void shouldRecordClientWaitStrategies(
+            final String transport, final int receivers, final String expectedWaitStrategy) throws Exception {
+        final Path notes = directory.resolve("notes.json");
         final RunResult result =
                 run("OpenLoopBenchmark", transport, "constant", 1, receivers, "-Dfizeau.notes=" + notes);
-        final JsonNode noted = new ObjectMapper().readTree(notes.toFile());
-        assertThat(noted.get("clientWaits").asText()).matches("yield|spin");
-        assertThat(noted.get("clientReceivers").asInt()).isEqualTo(receivers);
-        assertThat(noted.get("clientReceiversWait").asText()).matches(how);
+        final JsonNode recordedNotes = new ObjectMapper().readTree(notes.toFile());
+        assertThat(recordedNotes.get("clientWaits").asText()).matches("yield|spin");
+        assertThat(recordedNotes.get("clientReceivers").asInt()).isEqualTo(receivers);
+        assertThat(recordedNotes.get("clientReceiversWait").asText()).matches(expectedWaitStrategy);
         if (transport.equals("inproc")) {
             assertThat(score(result, "client:polls.useful")).isBetween(1e-9, 1.0);
         } else {
@@ -126,13 +127,13 @@ class OpenLoopIT {
                 .as("JMH keeps a sample, we keep all")
                 .isGreaterThanOrEqualTo(
                         result.getPrimaryResult().getStatistics().getN());
-        assertThat(result.getSecondaryResults()).doesNotContainKey("ledger:due");
+        assertThat(result.getSecondaryResults()).doesNotContainKey("messages:scheduled");
         assertThat(score(result, "client:cpu.norm")).isPositive();
         if (transport.equals("tcp-nio")) {
             assertThat(score(result, "client:polls.useful")).isBetween(0.0, 1.0);
         } else {
             assertThat(result.getSecondaryResults())
-                    .as("who sleeps in the read has no useless ones")
+                    .as("a blocking read has no empty polls")
                     .doesNotContainKey("client:polls.useful");
         }
     }
@@ -164,7 +165,7 @@ class OpenLoopIT {
             throws RunnerException {
         return List.copyOf(new Runner(new OptionsBuilder()
                                 .include(benchmark)
-                                .addProfiler(LatencyProfiler.class, "hlog=" + folder.resolve("hlog"))
+                                .addProfiler(LatencyProfiler.class, "hlog=" + directory.resolve("hlog"))
                                 .param("transport", transport)
                                 .param("messageBytes", "64")
                                 .param("rate", "2k")
@@ -180,7 +181,7 @@ class OpenLoopIT {
                                 .shouldFailOnError(true)
                                 .verbosity(VerboseMode.SILENT)
                                 .resultFormat(ResultFormatType.JSON)
-                                .result(folder.resolve("result.json").toString())
+                                .result(directory.resolve("result.json").toString())
                                 .build())
                         .run())
                 .get(0);

@@ -1,11 +1,11 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.core.registry.TransportSpec;
-import io.fizeau.results.suite.Column;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Plan;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuitePlan;
 import io.fizeau.results.suite.SuiteProvider;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** How long does it take to read a spec string? A suite as somebody else's jar would bring it. */
+/** Measures the time to parse a spec string. Stands in for a suite from a plug-in JAR. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -27,15 +27,15 @@ public class SpecBenchmark {
     public String transport;
 
     @Benchmark
-    public TransportSpec parse(Read read) {
-        read.characters += transport.length();
+    public TransportSpec parse(ParseCounters counters) {
+        counters.characters += transport.length();
         return TransportSpec.parse(transport);
     }
 
-    /** What was read. */
+    /** Counts the parsed characters. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
-    public static class Read {
+    public static class ParseCounters {
         public long characters;
     }
 
@@ -43,12 +43,12 @@ public class SpecBenchmark {
     public static final class Provider implements SuiteProvider {
         @Override
         public List<Suite> suites() {
-            return List.of(Suite.builder("specs", "SpecBenchmark.parse", "Reading a spec string", Plan.STANDARD)
+            return List.of(Suite.builder("specs", "SpecBenchmark.parse", "Reading a spec string", SuitePlan.STANDARD)
                     .primary(Metrics.TIME)
                     .table(
                             "to read: the mean time for one spec string.",
-                            Column.of("to read", Metrics.TIME),
-                            Column.of(Metric.descriptive("characters", "#")))
+                            SuiteColumn.of("to read", Metrics.TIME),
+                            SuiteColumn.of(Metric.descriptive("characters", "#")))
                     .build());
         }
     }

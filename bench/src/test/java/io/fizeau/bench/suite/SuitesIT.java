@@ -33,11 +33,11 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** The suites as a JMH user runs them, only shorter. */
+/** Runs shortened suites through JMH. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SuitesIT {
-    /** The client end in this JVM instead of a fork, which starts in half the time. The server still has its own process. */
-    private static final int HERE = 0;
+    /** Runs the client in this JVM, which halves the startup time. The server still has its own process. */
+    private static final int NO_FORKS = 0;
 
     static {
         // Another build on this machine may be running its own JMH.
@@ -45,7 +45,7 @@ class SuitesIT {
     }
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     static Stream<String> transports() {
         return Transports.installed().transports().values().stream()
@@ -78,8 +78,8 @@ class SuitesIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldMeasureRoundTrips(final String transport) throws Exception {
-        final RunResult result = one(options("RoundTripBenchmark.closed$")
-                .forks(HERE)
+        final RunResult result = runSingle(options("RoundTripBenchmark.closed$")
+                .forks(NO_FORKS)
                 .param("transport", transport)
                 .param("messageBytes", "32"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
@@ -89,26 +89,26 @@ class SuitesIT {
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "inproc"})
     void shouldDescribeAFork(final String transport) throws Exception {
-        final Path notes = folder.resolve("notes.json");
+        final Path notes = directory.resolve("notes.json");
         final RunResult result = run("RoundTripBenchmark.closed$", transport, 32, "-Dfizeau.notes=" + notes);
         assertThat(secondary(result, "server:alloc.norm")).isFinite();
         assertThat(secondary(result, "server:cpu.norm")).isPositive();
         assertThat(Files.readString(notes)).contains("\"clientCpu\":", "\"serverCpu\":");
         assertThat(secondary(result, "stalls:fraction")).isFinite();
         assertThat(secondary(result, "noise:gc.count")).isFinite();
-        assertThat(Files.readString(folder.resolve("noise.json")))
+        assertThat(Files.readString(directory.resolve("noise.json")))
                 .contains("\"iteration\":1", "\"fork\":{", "\"server\":", "\"host\":{");
         final boolean hasProcess =
                 Transports.installed().resolve(transport).guarantees().has(Guarantee.CROSSES_PROCESSES);
         assertThat(result.getSecondaryResults().containsKey("noise:server.gc.count"))
                 .isEqualTo(hasProcess);
-        assertThat(Files.exists(folder.resolve("server.json"))).isEqualTo(hasProcess);
+        assertThat(Files.exists(directory.resolve("server.json"))).isEqualTo(hasProcess);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"RoundTripBenchmark.closed$", "OpenLoopBenchmark", "ThroughputBenchmark"})
     void shouldMarkAForkWhoseWarmUpTimesOut(final String benchmark) throws Exception {
-        final RunResult result = one(options(benchmark)
+        final RunResult result = runSingle(options(benchmark)
                 .param("transport", "inproc")
                 .param("messageBytes", "32")
                 .param("sends", "each")
@@ -120,7 +120,7 @@ class SuitesIT {
     }
 
     @Test
-    void shouldTellWhichShareOfASpinningServersPollsFoundSomething() throws Exception {
+    void shouldReportUsefulPollFractionOfSpinningServer() throws Exception {
         assertThat(secondary(run("RoundTripBenchmark.closed$", "tcp-nio", 32), "server:polls.useful"))
                 .isBetween(1e-6, 1.0);
         assertThat(run("RoundTripBenchmark.closed$", "tcp-blocking", 32).getSecondaryResults())
@@ -130,9 +130,9 @@ class SuitesIT {
     @ParameterizedTest
     @MethodSource("kinds")
     void shouldMeasureBatchesOfRoundTrips(final String transport) throws Exception {
-        // The ends open as they do for single round trips. Only the loop differs, so a server on a thread is enough.
-        final RunResult result = one(options("RoundTripBenchmark.closedBatch")
-                .forks(HERE)
+        // Setup is the same as for single round trips. Only the loop differs, so an in-process server is enough.
+        final RunResult result = runSingle(options("RoundTripBenchmark.closedBatch")
+                .forks(NO_FORKS)
                 .param("transport", transport)
                 .param("messageBytes", "256")
                 .param("server", "thread"));
@@ -141,12 +141,12 @@ class SuitesIT {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void shouldCountMessagesOneWayWhereTheyArrive(final String transport) throws Exception {
-        final RunResult result = one(options("ThroughputBenchmark.oneWay")
-                .forks(HERE)
+    void shouldCountThroughputAtReceiver(final String transport) throws Exception {
+        final RunResult result = runSingle(options("ThroughputBenchmark.oneWay")
+                .forks(NO_FORKS)
                 .param("transport", transport)
                 .param("messageBytes", "1024")
-                .param("sends", "gathered"));
+                .param("sends", "batched"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
         assertThat(secondary(result, "server:messages")).isPositive();
         if (Transports.installed().resolve(transport).guarantees().has(Guarantee.RELIABLE)) {
@@ -155,26 +155,26 @@ class SuitesIT {
             // On a busy host the receiver's socket buffer overflows; what is lost must not be counted as arrived.
             assertThat(secondary(result, "lost")).isFinite();
         }
-        assertThat(secondary(result, "refused")).isFinite();
+        assertThat(secondary(result, "backPressured")).isFinite();
     }
 
     @Test
-    void shouldFailTheRowOfATransportThatReturnsWrongBytes() {
+    void shouldFailRoundTripRowOnCorruptMessages() {
         assertRowFails("RoundTripBenchmark.closed$", "faulty?fault=corrupt", "wrong messages");
     }
 
     @Test
-    void shouldFailTheRowOfATransportThatDeliversWrongBytesOneWay() {
+    void shouldFailThroughputRowOnCorruptMessages() {
         assertRowFails("ThroughputBenchmark.oneWay", "faulty?fault=corrupt", "wrong messages");
     }
 
     @Test
-    void shouldFailTheRowOfATransportThatLosesWhatItPromisedToDeliver() {
+    void shouldFailRowWhenReliableTransportLosesMessages() {
         assertRowFails("ThroughputBenchmark.oneWay", "faulty?fault=drop", "promises to deliver");
     }
 
     @Test
-    void shouldSayInOneLineThatMessagesAreTooLong() {
+    void shouldRejectOversizedMessagesWithOneLineError() {
         assertThatThrownBy(() -> run("RoundTripBenchmark.closed$", "faulty", 10_000))
                 .satisfies(
                         thrown -> assertThat(deepestMessage(thrown))
@@ -183,7 +183,7 @@ class SuitesIT {
     }
 
     @Test
-    void shouldSayInOneLineThatABadLinkIsMissing() {
+    void shouldReportMissingLinkWithOneLineError() {
         assertThatThrownBy(() -> new Runner(options("LossRecoveryBenchmark.closed")
                                 .param("transport", "tcp-nio")
                                 .param("impair", "loss=1%:delay=1ms")
@@ -196,11 +196,12 @@ class SuitesIT {
                                 .param("transport", "tcp-nio")
                                 .build())
                         .run())
-                .satisfies(thrown -> assertThat(deepestMessage(thrown)).contains("a blackout needs a link"));
+                .satisfies(
+                        thrown -> assertThat(deepestMessage(thrown)).contains("a blackout requires an emulated link"));
     }
 
     @Test
-    void shouldMeasureTheSuitesOfABadLinkOverTheLoopbackAsItIs() throws Exception {
+    void shouldRunImpairedSuitesOverPlainLoopback() throws Exception {
         for (final String transport : List.of("tcp-nio", "aeron-udp")) {
             final RunResult result = run("GoodputBenchmark.oneWay", transport, 8192);
             assertThat(secondary(result, "goodput")).isPositive();
@@ -210,7 +211,7 @@ class SuitesIT {
     }
 
     @Test
-    void shouldCountLostMessagesOfATransportThatDoesNotPromiseToDeliver() throws Exception {
+    void shouldCountLostMessagesOfUnreliableTransport() throws Exception {
         final RunResult result = run("ThroughputBenchmark.oneWay", "faulty?fault=drop&reliable=false", 256);
         assertThat(result.getPrimaryResult().getScore()).isPositive();
         assertThat(secondary(result, "lost")).isPositive();
@@ -218,9 +219,9 @@ class SuitesIT {
 
     @ParameterizedTest
     @MethodSource("reliableKinds")
-    void shouldMeasureWhatANewConnectionTakes(final String transport) throws Exception {
-        final RunResult result = one(options("ConnectionBenchmark.setUp")
-                .forks(HERE)
+    void shouldMeasureConnectionSetupTime(final String transport) throws Exception {
+        final RunResult result = runSingle(options("ConnectionBenchmark.setUp")
+                .forks(NO_FORKS)
                 .param("transport", transport)
                 .param("messageBytes", "32"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
@@ -230,7 +231,7 @@ class SuitesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
-    void shouldCountNewConnectionsThatAreMadeManyAtOnce(final String transport) throws Exception {
+    void shouldMeasureConcurrentHandshakes(final String transport) throws Exception {
         final RunResult result = run("ConnectionBenchmark.handshakes", transport, 32);
         assertThat(result.getPrimaryResult().getScore()).isPositive();
         assertThat(secondary(result, "client:cpu.norm")).isPositive();
@@ -239,7 +240,7 @@ class SuitesIT {
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "tcp-nio?wait=select", "tcp-blocking", "inproc"})
     void shouldEchoOnManyConnections(final String transport) throws Exception {
-        final RunResult result = one(options("ConnectionBenchmark.echoed")
+        final RunResult result = runSingle(options("ConnectionBenchmark.echoed")
                 .param("transport", transport)
                 .param("connections", "50"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
@@ -248,21 +249,21 @@ class SuitesIT {
     }
 
     @Test
-    void shouldTellTheMemoryOfEachOfManyConnectionsAtBothEnds() throws Exception {
-        final RunResult result = one(options("ConnectionBenchmark.echoed")
+    void shouldReportMemoryPerConnectionOnBothSides() throws Exception {
+        final RunResult result = runSingle(options("ConnectionBenchmark.echoed")
                 .param("transport", "tcp-nio")
                 .param("connections", "600")
                 .param("clientThreads", "2"));
-        // An object or more for each; how much more is for a benchmark to say.
+        // Each connection holds at least one object. The exact size is not asserted.
         assertThat(secondary(result, "client:memory.heap")).isPositive();
         assertThat(secondary(result, "server:memory.heap")).isPositive();
-        assertThat(result.getSecondaryResults()).containsKeys("client:memory.outside", "server:memory.outside");
+        assertThat(result.getSecondaryResults()).containsKeys("client:memory.offHeap", "server:memory.offHeap");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
-    void shouldSendFromOneServerToManyReceivers(final String transport) throws Exception {
-        final RunResult result = one(options("ConnectionBenchmark.fannedOut")
+    void shouldFanOutToManyReceivers(final String transport) throws Exception {
+        final RunResult result = runSingle(options("ConnectionBenchmark.fanOut")
                 .param("transport", transport)
                 .param("receivers", "20"));
         assertThat(result.getPrimaryResult().getScore()).isPositive();
@@ -270,19 +271,19 @@ class SuitesIT {
     }
 
     @Test
-    void shouldRefuseToMeasureManyConnectionsOfWhatMayLoseMessages() {
-        assertRowFails("ConnectionBenchmark.fannedOut", "udp", "promise to deliver");
+    void shouldRejectUnreliableTransportForFanOut() {
+        assertRowFails("ConnectionBenchmark.fanOut", "udp", "promise to deliver");
     }
 
     @Test
-    void shouldMeasureWhatALayerAddsByTheLoopsOfTheOtherSuites() throws Exception {
+    void shouldMeasureSecurityLayerOverhead() throws Exception {
         for (final String transport : List.of("tcp-nio", "tcp-nio+crc32c")) {
             final RunResult closed = run("SecurityBenchmark.closed", transport, 1024);
             assertThat(secondary(closed, "service")).isPositive();
             final RunResult oneWay = run("SecurityBenchmark.oneWay", transport, 1024);
             assertThat(oneWay.getPrimaryResult().getScore()).isPositive();
             assertThat(secondary(oneWay, "lost")).isZero();
-            assertThat(secondary(oneWay, "refused")).isFinite();
+            assertThat(secondary(oneWay, "backPressured")).isFinite();
         }
     }
 
@@ -304,15 +305,15 @@ class SuitesIT {
                         "io.fizeau.bench.suite.ConnectionBenchmark.setUp",
                         "io.fizeau.bench.suite.ConnectionBenchmark.handshakes",
                         "io.fizeau.bench.suite.ConnectionBenchmark.echoed",
-                        "io.fizeau.bench.suite.ConnectionBenchmark.fannedOut",
+                        "io.fizeau.bench.suite.ConnectionBenchmark.fanOut",
                         "io.fizeau.bench.suite.SecurityBenchmark.closed",
                         "io.fizeau.bench.suite.SecurityBenchmark.oneWay");
     }
 
-    private static void assertRowFails(final String benchmark, final String transport, final String why) {
+    private static void assertRowFails(final String benchmark, final String transport, final String expectedMessage) {
         assertThatThrownBy(() -> run(benchmark, transport, 256))
                 .isInstanceOf(RunnerException.class)
-                .satisfies(thrown -> assertThat(deepestMessage(thrown)).contains(why));
+                .satisfies(thrown -> assertThat(deepestMessage(thrown)).contains(expectedMessage));
     }
 
     /** JMH wraps what a benchmark threw, partly as suppressed exceptions. */
@@ -338,12 +339,12 @@ class SuitesIT {
                 .param("messageBytes", Integer.toString(messageBytes))
                 .jvmArgsPrepend(jvmArgs);
         if (benchmark.startsWith("Throughput")) {
-            options.param("sends", "gathered");
+            options.param("sends", "batched");
         }
-        return one(options);
+        return runSingle(options);
     }
 
-    private static RunResult one(final ChainedOptionsBuilder options) throws RunnerException {
+    private static RunResult runSingle(final ChainedOptionsBuilder options) throws RunnerException {
         final Collection<RunResult> results = new Runner(options.build()).run();
         assertThat(results).hasSize(1);
         return List.copyOf(results).get(0);

@@ -3,9 +3,9 @@ package io.fizeau.bench.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fizeau.bench.fork.fixture.Trial.ClosedTrial;
+import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -31,7 +31,7 @@ class TransportOverheadIT {
     @MethodSource("io.fizeau.bench.suite.SuitesIT#transports")
     void shouldNotStartAThreadPerMessage(final String transport) {
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        try (ClosedTrial trial = open(transport)) {
+        try (ClosedLoopTrial trial = open(transport)) {
             final long before = threads.getTotalStartedThreadCount();
 
             trial.loop().verify(MESSAGES);
@@ -45,7 +45,7 @@ class TransportOverheadIT {
     void shouldPreTouchMappedLogs(final String transport) throws IOException {
         assumeTrue(Files.exists(SMAPS), "needs " + SMAPS);
         final String before = Files.readString(SMAPS);
-        try (ClosedTrial trial = open(transport)) {
+        try (ClosedLoopTrial trial = open(transport)) {
             trial.loop().verify(1);
 
             final List<MatchResult> mappings = LOG_MAPPING
@@ -62,7 +62,8 @@ class TransportOverheadIT {
         }
     }
 
-    private static ClosedTrial open(final String transport) {
-        return ClosedTrial.open(new TrialSettings(transport, Sends.EACH, 32, TrialSettings.THREAD, "auto", "auto"));
+    private static ClosedLoopTrial open(final String transport) {
+        return ClosedLoopTrial.open(
+                new TrialSettings(transport, SendMode.EACH, 32, TrialSettings.THREAD, "auto", "auto"));
     }
 }

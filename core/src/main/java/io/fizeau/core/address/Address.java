@@ -3,19 +3,17 @@ package io.fizeau.core.address;
 import io.fizeau.core.error.TransportException;
 
 /**
- * Where a node listens, or what a peer connects to.
+ * The address of a listener or a peer. Immutable.
  *
- * <p>Three forms cover the field: {@link HostPort} for whatever has ports, {@link LocalPath} for what lives in the file
- * system, {@link Channel} for Aeron's channel and stream, and for any other name. Each has a text form that
- * {@link #parse(String)} reads back, so that an address can travel on a command line or between processes. Immutable and
- * thread-safe.
+ * <p>{@link HostPort} is an IP endpoint, {@link LocalPath} is a file system path, and {@link Channel} is an Aeron
+ * channel and stream or any other URI-like name. Each has a text form that {@link #parse(String)} accepts, so an
+ * address can be passed on a command line or between processes.
  */
 public sealed interface Address permits HostPort, LocalPath, Channel {
     /**
-     * Reads the text form: {@code host:port}, {@code [v6]:port}, an absolute path, or {@code scheme:rest#stream}.
+     * Parses {@code host:port}, {@code [v6]:port}, an absolute path, or {@code scheme:rest#stream}.
      *
-     * @param text the text form.
-     * @throws TransportException if it is none of these; the message shows the forms.
+     * @throws TransportException if the text has none of these forms.
      */
     static Address parse(final String text) {
         if (text.startsWith("/")) {
@@ -27,10 +25,6 @@ public sealed interface Address permits HostPort, LocalPath, Channel {
         return HostPort.parse(text);
     }
 
-    /**
-     * The text form.
-     *
-     * @return what {@link #parse(String)} reads back as an equal address.
-     */
+    /** Returns the text form, which {@link #parse(String)} converts to an equal address. */
     String text();
 }

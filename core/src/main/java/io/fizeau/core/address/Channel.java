@@ -5,17 +5,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A channel and a stream in it, as Aeron has them; also the form for any name that is neither a port nor a path.
+ * An Aeron-style channel URI and stream ID. Also used for any address that is neither an IP endpoint nor a path.
  *
- * @param uri the channel, such as {@code aeron:udp?endpoint=127.0.0.1:4000}; it starts with a scheme and a colon and holds
- *     no {@code #}.
- * @param streamId the stream.
+ * @param uri the channel URI, such as {@code aeron:udp?endpoint=127.0.0.1:4000}. It starts with a scheme and a colon,
+ *     and contains no {@code #} or whitespace.
+ * @param streamId the stream within the channel.
  */
 public record Channel(String uri, int streamId) implements Address {
     private static final Pattern URI = Pattern.compile("[a-z][a-z0-9-]*:[^#\\s]*");
     private static final Pattern TEXT = Pattern.compile("([^#]+)#(-?\\d{1,10})");
 
-    /** Checks the form of the channel. */
+    /** Validates the URI syntax. */
     public Channel {
         if (!URI.matcher(uri).matches()) {
             throw TransportException.badRequest(
@@ -24,11 +24,9 @@ public record Channel(String uri, int streamId) implements Address {
     }
 
     /**
-     * Reads {@code uri#stream}.
+     * Parses {@code uri#stream}.
      *
-     * @param text the text form.
-     * @return the address.
-     * @throws TransportException if it is not of that form.
+     * @throws TransportException if the text is malformed.
      */
     public static Channel parse(final String text) {
         final Matcher matcher = TEXT.matcher(text);

@@ -6,15 +6,15 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
 /**
- * A host and a port.
+ * An IP endpoint.
  *
- * @param host a name or a literal address, without brackets.
- * @param port 0 to 65535; 0, for listening only, means any free one.
+ * @param host a host name or an IP literal, without brackets.
+ * @param port 0 to 65535. Port 0 is valid only for listening and selects an ephemeral port.
  */
 public record HostPort(String host, int port) implements Address {
     private static final int MAX_PORT = 65_535;
 
-    /** Checks the port's range. */
+    /** Validates the host and the port. */
     public HostPort {
         if (port < 0 || port > MAX_PORT) {
             throw TransportException.badRequest("address " + host + ":" + port + ": the port must be 0 to " + MAX_PORT);
@@ -25,45 +25,39 @@ public record HostPort(String host, int port) implements Address {
         }
     }
 
-    /**
-     * The loopback address of this host with any free port.
-     *
-     * @return {@code 127.0.0.1:0}.
-     */
+    /** Returns {@code 127.0.0.1:0}, the loopback address with an ephemeral port. */
     public static HostPort loopback() {
         return new HostPort("127.0.0.1", 0);
     }
 
     /**
-     * Reads {@code host:port} or {@code [v6]:port}.
+     * Parses {@code host:port} or {@code [v6]:port}.
      *
-     * @param text the text form.
-     * @return the address.
-     * @throws TransportException if it is neither.
+     * @throws TransportException if the text is malformed.
      */
     public static HostPort parse(final String text) {
         final int colon = text.lastIndexOf(':');
         if (colon <= 0) {
-            throw notAnAddress(text);
+            throw malformedAddress(text);
         }
         String host = text.substring(0, colon);
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         } else if (host.indexOf(':') >= 0) {
-            throw notAnAddress(text);
+            throw malformedAddress(text);
         }
         try {
             return new HostPort(host, Integer.parseInt(text.substring(colon + 1)));
         } catch (final NumberFormatException e) {
             throw TransportException.badRequest(
-                    String.valueOf(notAnAddress(text).getMessage()), e);
+                    String.valueOf(malformedAddress(text).getMessage()), e);
         }
     }
 
     /**
-     * Looks the host up. Blocks while a name is resolved; a literal address is not looked up.
+     * Resolves the host. Blocks during the name lookup, which an IP literal does not need.
      *
-     * @throws TransportException if the name is unknown here.
+     * @throws TransportException if the host name cannot be resolved.
      */
     public InetSocketAddress resolve() {
         try {
@@ -73,12 +67,7 @@ public record HostPort(String host, int port) implements Address {
         }
     }
 
-    /**
-     * From a socket's own address.
-     *
-     * @param socketAddress a resolved address.
-     * @return the same as host and port, the host as a literal.
-     */
+    /** Converts a resolved socket address, with the host as an IP literal. */
     public static HostPort of(final InetSocketAddress socketAddress) {
         return new HostPort(socketAddress.getAddress().getHostAddress(), socketAddress.getPort());
     }
@@ -93,7 +82,7 @@ public record HostPort(String host, int port) implements Address {
         return text();
     }
 
-    private static TransportException notAnAddress(final String text) {
+    private static TransportException malformedAddress(final String text) {
         return TransportException.badRequest("address '" + text
                 + "' is not of a known form: host:port, [v6]:port, an absolute path, or scheme:rest#stream");
     }

@@ -3,7 +3,7 @@ package io.fizeau.core.address;
 import io.fizeau.core.error.TransportException;
 
 /**
- * A place in the file system, such as a Unix socket or a mapped file.
+ * A file system address, such as a Unix domain socket or a memory-mapped file.
  *
  * @param path an absolute path.
  */

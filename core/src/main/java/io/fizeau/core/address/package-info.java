@@ -1,4 +1,4 @@
-/** Where a node listens and what a peer connects to, as values with a text form. */
+/** Addresses of listeners and peers, as immutable values with a text form. */
 @NullMarked
 package io.fizeau.core.address;
 

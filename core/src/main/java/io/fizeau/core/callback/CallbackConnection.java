@@ -1,9 +1,11 @@
 package io.fizeau.core.callback;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -20,68 +22,71 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection over a library that calls back on its own threads. These only put into a queue what has happened, and never wait: a library's
- * event loop serves other connections too. The caller's poll takes it from there and calls the handler. A message that the handler answers with
- * {@link Delivery#RETRY} stays at the head of the queue.
+ * A base class for connections that adapt a callback-based library to the polling SPI.
  *
- * <p>The queue grows while the handler does not take messages. With more than {@value #MOST_QUEUED_BYTES} bytes in it, {@link #stopReading} is
- * called, and {@link #goOnReading} when it is half empty. A library that can do this lets a transport promise {@link
- * io.fizeau.core.transport.Guarantee#FLOW_CONTROLLED}. Another one leaves the promise out. All of them promise {@link
- * io.fizeau.core.transport.Guarantee#LIBRARY_THREADS}.
+ * <p>The library's threads only enqueue events and never block, because their event loop also serves other connections.
+ * The caller's poll dequeues the events and invokes the handler. If the handler returns {@link Delivery#RETRY}, the
+ * message stays at the head of the queue.
  *
- * <p><b>Thread-safety.</b> {@link #opened}, {@link #received} and {@link #ended} are for the library's threads; for one connection they are called
- * one after another. All else is as {@link Connection} says.
+ * <p><b>Flow control.</b> {@link #pauseReading} is called when the queue exceeds {@value #MAX_QUEUED_BYTES} bytes, and
+ * {@link #resumeReading} when it has drained to half of that. A transport may declare
+ * {@link io.fizeau.core.transport.Guarantee#FLOW_CONTROLLED} only if it implements both. Every transport based on this
+ * class declares {@link io.fizeau.core.transport.Guarantee#LIBRARY_THREADS}.
+ *
+ * <p><b>Thread safety.</b> The library's threads call {@link #enqueueOpen}, {@link #enqueueMessage} and {@link #enqueueClose}, never
+ * concurrently for one connection. All other methods follow the rules of {@link Connection}.
  */
 public abstract class CallbackConnection implements Connection {
-    /** With more bytes in the queue, the library is to stop reading. */
-    public static final int MOST_QUEUED_BYTES = 1 << 20;
+    /** The queue size above which reading is paused. */
+    public static final int MAX_QUEUED_BYTES = 1 << 20;
 
     private static final int QUEUE_ENTRY_BYTES = 48;
-    private static final Object OPENED = new Object();
+    private static final Object OPEN_EVENT = new Object();
 
     private final Queue<Object> events = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queuedMessages = new AtomicInteger();
     private final AtomicLong queuedBytes = new AtomicLong();
     private final MemoryAccount memory = new MemoryAccount();
-    private long reservedBytes; // the library's threads, as is the next one
+    private long reservedBytes; // library threads only, as is isOverBudget
     private boolean isOverBudget;
-    private final Object reading = new Object();
-    private volatile boolean isStopped; // under reading
+    private final Object flowControlLock = new Object();
+    private volatile boolean isReadingPaused; // written under flowControlLock
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final ConnectionHandler handler;
     private final ErrorHandler errors;
-    private volatile ConnectionState state = ConnectionState.CONNECTING; // under the lock
-    private volatile @Nullable CloseReason closeReason; // under the lock
-    private @Nullable Object attachment; // the handler's owner
+    private volatile ConnectionState state = ConnectionState.CONNECTING; // written under this monitor
+    private volatile @Nullable CloseReason closeReason; // written under this monitor
+    private @Nullable Object attachment; // accessed by the handler's owner
 
     /**
-     * Creates one that is connecting.
+     * Creates a connection in the {@link ConnectionState#CONNECTING} state.
      *
-     * @param handler gets what happens.
-     * @param errors is told of what the handler throws.
+     * @param handler receives the connection's callbacks.
+     * @param errors receives the exceptions that the handler throws.
      */
     protected CallbackConnection(final ConnectionHandler handler, final ErrorHandler errors) {
         this.handler = handler;
         this.errors = errors;
     }
 
-    /** The library says that the connection is open. */
-    public final void opened() {
-        events.add(OPENED);
+    /** Enqueues the event that the connection has opened. */
+    public final void enqueueOpen() {
+        events.add(OPEN_EVENT);
     }
 
     /**
-     * The library has received a message. If the memory budget is exhausted, the connection closes as {@link CloseReason#FAILED}.
+     * Enqueues a received message. If the memory budget is exhausted, the connection closes with
+     * {@link CloseReason#FAILED}.
      *
-     * @param bytes the message, which now belongs to this connection.
+     * @param bytes the message. This connection takes ownership of the array.
      */
-    public final void received(final byte[] bytes) {
+    public final void enqueueMessage(final byte[] bytes) {
         if (state != ConnectionState.CLOSED && reserve(bytes.length)) {
             queuedMessages.incrementAndGet();
             queuedBytes.addAndGet(bytes.length);
             events.add(bytes);
-            if (queuedBytes.get() > MOST_QUEUED_BYTES && !isStopped) {
-                controlReading();
+            if (queuedBytes.get() > MAX_QUEUED_BYTES && !isReadingPaused) {
+                updateFlowControl();
             }
         }
     }
@@ -95,70 +100,67 @@ public abstract class CallbackConnection implements Connection {
             try {
                 memory.reserve(neededBytes - reservedBytes, 0);
                 reservedBytes = neededBytes;
-            } catch (final MemoryBudget.ExceededException e) {
+            } catch (final MemoryBudgetExceededException e) {
                 isOverBudget = true;
                 errors.onError(new TransportException(
-                        TransportException.NextStep.GO_ON,
+                        NextStep.CONTINUE,
                         "closed the connection with " + remoteAddress().text() + ": " + e.getMessage()));
-                ended(CloseReason.FAILED);
+                enqueueClose(CloseReason.FAILED);
             }
         }
         return !isOverBudget;
     }
 
-    /** One thread fills the queue and another empties it, so both decide and act under one lock. */
-    private void controlReading() {
-        synchronized (reading) {
+    /** Pauses or resumes reading. Producer and consumer both call this, so the check and the action share a lock. */
+    private void updateFlowControl() {
+        synchronized (flowControlLock) {
             final long bytes = queuedBytes.get();
-            if (!isStopped && bytes > MOST_QUEUED_BYTES) {
-                isStopped = true;
-                stopReading();
-            } else if (isStopped && bytes <= MOST_QUEUED_BYTES / 2) {
-                isStopped = false;
-                goOnReading();
+            if (!isReadingPaused && bytes > MAX_QUEUED_BYTES) {
+                isReadingPaused = true;
+                pauseReading();
+            } else if (isReadingPaused && bytes <= MAX_QUEUED_BYTES / 2) {
+                isReadingPaused = false;
+                resumeReading();
             }
         }
     }
 
     /**
-     * The library says that the connection has ended. The handler gets all messages first. Allowed also after {@link #close()}, when it does
-     * nothing.
+     * Enqueues the event that the connection has closed. The handler receives all queued messages first. Has no effect
+     * after {@link #close()}.
      *
-     * @param reason why; of a connection that never opened {@link CloseReason#UNREACHABLE}.
+     * @param reason the close reason; {@link CloseReason#UNREACHABLE} if the connection never opened.
      */
-    public final void ended(final CloseReason reason) {
+    public final void enqueueClose(final CloseReason reason) {
         events.add(reason);
     }
 
-    /** How many messages wait for the handler. */
+    /** Returns the number of messages that await delivery to the handler. */
     public final int queuedMessages() {
         return queuedMessages.get();
     }
 
     /**
-     * Sends a message by the library.
+     * Sends a message through the library. The connection state and the message length have already been checked.
      *
-     * @return as {@link Connection#send}, which has checked that the connection is open and the message not too long.
+     * @return the status, as specified by {@link Connection#send}.
      */
     protected abstract SendStatus write(DirectBuffer buffer, int offset, int length);
 
-    /** Ends the library's connection. Called once, by any thread, also if the library has ended it already. Must not wait. */
+    /** Closes the library's connection. Called once, from any thread, even if it is already closed. Must not block. */
     protected abstract void disconnect();
 
-    /**
-     * Called by each poll before it delivers. A library that has to be asked for messages, or reminded to send, is asked here; by default
-     * nothing happens. Does not wait.
-     */
+    /** Runs at the start of each poll. Override it if the library must be polled to receive or send. Must not block. */
     protected void onPoll() {}
 
     /**
-     * Has the library read no more for this connection. By default nothing happens, and the queue grows. Called by a thread of the library;
-     * must not wait. Messages that it has read already may still come.
+     * Pauses reading on this connection. Called from a library thread; must not block. Messages that were already read
+     * may still be enqueued. The default does nothing, so the queue keeps growing.
      */
-    protected void stopReading() {}
+    protected void pauseReading() {}
 
-    /** Has the library read again. Called by the polling thread; must not wait. */
-    protected void goOnReading() {}
+    /** Resumes reading on this connection. Called from the polling thread; must not block. */
+    protected void resumeReading() {}
 
     @Override
     public final SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
@@ -169,7 +171,7 @@ public abstract class CallbackConnection implements Connection {
         };
     }
 
-    /** Says that everything has left. To be overridden if the library keeps messages until it is told to send them. */
+    /** Reports that no messages are buffered. Override it if the library buffers messages until an explicit flush. */
     @Override
     public SendStatus flush() {
         return switch (state) {
@@ -183,19 +185,19 @@ public abstract class CallbackConnection implements Connection {
     public final int poll(final int limit) {
         if (state != ConnectionState.CLOSED) {
             onPoll();
-            if (isStopped) {
-                controlReading();
+            if (isReadingPaused) {
+                updateFlowControl();
             }
         }
         int count = 0;
-        while (count < limit && !events.isEmpty() && takeOne()) {
+        while (count < limit && !events.isEmpty() && dispatchNextEvent()) {
             count++;
         }
         return count;
     }
 
-    /** Callbacks of a connection never overlap, though another thread may close it: hence the lock. */
-    private synchronized boolean takeOne() {
+    /** Synchronized so that a close from another thread cannot overlap a callback. */
+    private synchronized boolean dispatchNextEvent() {
         final Object event = events.peek();
         if (event == null || state == ConnectionState.CLOSED) {
             events.clear();
@@ -210,20 +212,20 @@ public abstract class CallbackConnection implements Connection {
                 queuedMessages.decrementAndGet();
                 queuedBytes.addAndGet(-bytes.length);
             } else if (event instanceof CloseReason reason) {
-                finish(reason);
+                closeWithReason(reason);
             } else {
                 state = ConnectionState.OPEN;
                 handler.onOpen(this);
             }
         } catch (final RuntimeException e) {
             errors.onError(e);
-            finish(CloseReason.FAILED);
+            closeWithReason(CloseReason.FAILED);
         }
         events.poll();
         return true;
     }
 
-    private synchronized void finish(final CloseReason reason) {
+    private synchronized void closeWithReason(final CloseReason reason) {
         if (state != ConnectionState.CLOSED) {
             closeReason = reason;
             state = ConnectionState.CLOSED;
@@ -244,8 +246,8 @@ public abstract class CallbackConnection implements Connection {
     }
 
     @Override
-    public final Driving driving() {
-        return Driving.CALLER;
+    public final ThreadingMode threadingMode() {
+        return ThreadingMode.CALLER;
     }
 
     @Override
@@ -260,6 +262,6 @@ public abstract class CallbackConnection implements Connection {
 
     @Override
     public final void close() {
-        finish(CloseReason.LOCAL);
+        closeWithReason(CloseReason.LOCAL);
     }
 }

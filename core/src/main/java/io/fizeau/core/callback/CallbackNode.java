@@ -4,21 +4,20 @@ import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Node;
 import org.agrona.collections.ArrayUtil;
 
-/** The connections of a node over a library that calls back: polls all of them in turn. Thread-safe as {@link Node} says. */
+/** A base class for nodes that poll {@link CallbackConnection}s round-robin. Thread safety is as for {@link Node}. */
 public abstract class CallbackNode implements Node {
-    private volatile CallbackConnection[] connections = {}; // under the lock; replaced, never altered
-    private volatile boolean isClosed; // under the lock
-    private int next; // the polling thread
+    private volatile CallbackConnection[] connections = {}; // copy-on-write, under this monitor
+    private volatile boolean isClosed; // written under this monitor
+    private int roundRobinIndex; // polling thread only
 
-    /** For subclasses. */
+    /** Creates a node without connections. */
     protected CallbackNode() {}
 
     /**
-     * Adds a connection, which is polled and closed with this node. Any thread may add one.
+     * Registers a client or server connection, so that it is polled and closed with this node. Thread-safe.
      *
-     * @param connection a connection made or accepted.
-     * @param <C> its type.
-     * @return the same; closed if the node is.
+     * @param <C> the connection type.
+     * @return the given connection, which is closed if this node is closed.
      */
     protected final <C extends CallbackConnection> C add(final C connection) {
         synchronized (this) {
@@ -38,38 +37,38 @@ public abstract class CallbackNode implements Node {
     @Override
     public final int poll(final int limit) {
         onPoll();
-        final CallbackConnection[] all = connections;
-        int work = 0;
-        for (int i = 0; i < all.length && work < limit && !isClosed; i++) {
-            next = next + 1 < all.length ? next + 1 : 0;
-            final CallbackConnection connection = all[next];
-            work += connection.poll(limit - work);
+        final CallbackConnection[] snapshot = connections;
+        int workCount = 0;
+        for (int i = 0; i < snapshot.length && workCount < limit && !isClosed; i++) {
+            roundRobinIndex = roundRobinIndex + 1 < snapshot.length ? roundRobinIndex + 1 : 0;
+            final CallbackConnection connection = snapshot[roundRobinIndex];
+            workCount += connection.poll(limit - workCount);
             if (connection.state() == ConnectionState.CLOSED) {
                 remove(connection);
             }
         }
-        return work;
+        return workCount;
     }
 
     @Override
     public final void close() {
-        final CallbackConnection[] all;
+        final CallbackConnection[] snapshot;
         synchronized (this) {
             isClosed = true;
-            all = connections;
+            snapshot = connections;
         }
-        for (final CallbackConnection connection : all) {
+        for (final CallbackConnection connection : snapshot) {
             connection.close();
         }
         closeLibrary();
     }
 
     /**
-     * Called by each poll of the node before its connections are polled. A library that has to be asked for new connections is asked here; by
-     * default nothing happens. Does not wait.
+     * Runs before the connections are polled. Override it if the library must be polled to accept connections. Must not
+     * block.
      */
     protected void onPoll() {}
 
-    /** Ends listeners, and whatever threads the library has. Returns when they have ended. Idempotent. */
+    /** Closes the listeners and stops the library's threads. Blocks until they have terminated. Must be idempotent. */
     protected abstract void closeLibrary();
 }

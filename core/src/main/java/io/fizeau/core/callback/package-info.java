@@ -1,4 +1,4 @@
-/** For transports over libraries that receive on threads of their own and call back. */
+/** Base classes for transports whose library receives on its own threads and delivers through callbacks. */
 @NullMarked
 package io.fizeau.core.callback;
 

@@ -4,37 +4,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something went wrong off the hot path: a bad setting, a port that is taken, a driver that does not answer.
+ * A failure outside the hot path, such as an invalid setting, a port in use or an unresponsive media driver.
  *
- * <p>The message is one line for a person at a terminal. It names the setting, the value and the limit, and what to
- * change. {@link #nextStep()} tells a program what to do. Expected outcomes of sending and polling are never
- * exceptions, they are return values.
+ * <p>The message is a single line for the user that states the setting, the value, the limit and the remedy.
+ * {@link #nextStep()} classifies the failure for programs. Expected outcomes of sending and polling are return values,
+ * never exceptions.
  */
 public final class TransportException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What the caller should do about the failure. */
-    public enum NextStep {
-        /** The cause may pass by itself (a port in {@code TIME_WAIT}, a peer not up yet): the same call may succeed. */
-        RETRY,
-        /** This run, or this row of a run, cannot give a result; others may go on. */
-        FAIL_RUN,
-        /** The request itself is wrong (an unknown option, a value out of range): nothing can succeed until it is changed. */
-        STOP,
-        /**
-         * Nothing: a peer was refused, or something that it sent was dropped. Its listener has counted it, and everybody else goes
-         * on. Only an error handler sees this.
-         */
-        GO_ON
-    }
-
     private final NextStep nextStep;
 
     /**
-     * Creates an exception.
+     * Creates an exception without a cause.
      *
-     * @param nextStep what the caller should do.
-     * @param message one line that names the setting, the value and the limit.
+     * @param nextStep the recovery action.
+     * @param message one line that states the setting, the value and the limit.
      */
     public TransportException(final NextStep nextStep, final String message) {
         super(message);
@@ -42,11 +27,11 @@ public final class TransportException extends RuntimeException {
     }
 
     /**
-     * Creates an exception with the failure that caused it.
+     * Creates an exception with a cause.
      *
-     * @param nextStep what the caller should do.
-     * @param message one line that names the setting, the value and the limit; it does not need the cause to be clear.
-     * @param cause what was thrown underneath; null if nothing was.
+     * @param nextStep the recovery action.
+     * @param message one line that states the setting, the value and the limit, and is clear without the cause.
+     * @param cause the underlying failure, or null.
      */
     public TransportException(final NextStep nextStep, final String message, final @Nullable Throwable cause) {
         super(message, cause);
@@ -54,52 +39,43 @@ public final class TransportException extends RuntimeException {
     }
 
     /**
-     * An exception for a request that is wrong in itself.
+     * Returns an exception for an invalid request, with {@link NextStep#STOP}.
      *
-     * @param message one line that names the setting, the value and the limit.
-     * @return an exception whose next step is {@link NextStep#STOP}.
+     * @param message one line that states the setting, the value and the limit.
      */
     public static TransportException badRequest(final String message) {
         return new TransportException(NextStep.STOP, message);
     }
 
     /**
-     * The same with the failure that showed it.
+     * Returns an exception for an invalid request, with {@link NextStep#STOP} and a cause.
      *
-     * @param message one line that names the setting, the value and the limit.
-     * @param cause what was thrown underneath; null if nothing was.
+     * @param message one line that states the setting, the value and the limit.
+     * @param cause the underlying failure, or null.
      */
     public static TransportException badRequest(final String message, final @Nullable Throwable cause) {
         return new TransportException(NextStep.STOP, message, cause);
     }
 
-    /**
-     * An exception for a thread that was interrupted while it waited; sets its flag again.
-     *
-     * @return an exception whose next step is {@link NextStep#STOP}.
-     */
+    /** Restores the current thread's interrupt status and returns an exception with {@link NextStep#STOP}. */
     public static TransportException interrupted(final InterruptedException cause) {
         Thread.currentThread().interrupt();
         return badRequest("interrupted", cause);
     }
 
     /**
-     * What a person is told of a failure.
-     *
-     * @param failure any.
-     * @return the message of an exception of this kind, which is made for that; else the class too.
+     * Returns the user-facing text of a failure: the message of a {@code TransportException}, or the class name and
+     * message of any other throwable.
      */
-    public static String textOf(final Throwable failure) {
+    public static String messageOf(final Throwable failure) {
         return String.valueOf(failure instanceof TransportException ? failure.getMessage() : failure);
     }
 
     /**
-     * Checks a value.
+     * Checks that a value is within an inclusive range.
      *
-     * @param name what it is called.
-     * @param min the least that is allowed.
-     * @param max the greatest that is allowed.
-     * @throws TransportException with the next step STOP, if it is beyond: the message says name, value and limits.
+     * @param name the name of the setting, for the error message.
+     * @throws TransportException with {@link NextStep#STOP} if the value is out of range.
      */
     public static void requireWithin(final String name, final long value, final long min, final long max) {
         if (value < min || value > max) {
@@ -107,7 +83,7 @@ public final class TransportException extends RuntimeException {
         }
     }
 
-    /** What the caller should do about the failure. */
+    /** Returns the recovery action. */
     public NextStep nextStep() {
         return nextStep;
     }

@@ -1,4 +1,4 @@
-/** The one exception of this module, which says what to do next. */
+/** The exception type of the core module, which carries a recovery action. */
 @NullMarked
 package io.fizeau.core.error;
 

@@ -14,48 +14,39 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads what the kernel tells in {@code /proc} and {@code /sys}. What cannot be read is a value too: it starts with
- * {@link #UNAVAILABLE} and says why, so that a missing fact is never mistaken for a fact. Immutable and thread-safe.
+ * A reader of {@code /proc} and {@code /sys}. A failed read yields a value that starts with {@link #UNAVAILABLE} and
+ * states the cause, so that it cannot be mistaken for data. Immutable.
  */
 public final class HostFiles {
-    /** How a value starts that is not known. */
+    /** The prefix of a value that could not be read. */
     public static final String UNAVAILABLE = "unavailable: ";
 
     private final Path root;
 
     /**
-     * Reads below a directory that stands for {@code /}.
+     * Creates a reader that resolves absolute paths against a root directory.
      *
-     * @param root {@code /}, or a test's copy of the parts that matter.
+     * @param root {@code /}, or a test fixture.
      */
     public HostFiles(final Path root) {
         this.root = root;
     }
 
-    /**
-     * This machine's own files.
-     *
-     * @return a reader of {@code /}.
-     */
+    /** Returns a reader of this host's file system. */
     public static HostFiles ofThisHost() {
         return new HostFiles(Path.of("/"));
     }
 
-    /**
-     * Whether a value says something.
-     *
-     * @param value a value from this package.
-     * @return false if it only says why it is missing.
-     */
+    /** Returns whether a value is data, that is, does not start with {@link #UNAVAILABLE}. */
     public static boolean isKnown(final String value) {
         return !value.startsWith(UNAVAILABLE);
     }
 
     /**
-     * The whole text of a file.
+     * Reads a text file.
      *
-     * @param path absolute, such as {@code /proc/version}.
-     * @return the text without surrounding space, or why it cannot be read.
+     * @param path an absolute path, such as {@code /proc/version}.
+     * @return the stripped content, or an {@link #UNAVAILABLE} value.
      */
     public String text(final String path) {
         try {
@@ -65,17 +56,17 @@ public final class HostFiles {
         } catch (final NoSuchFileException e) {
             return UNAVAILABLE + path + " does not exist";
         } catch (final AccessDeniedException e) {
-            return UNAVAILABLE + path + " may not be read by this user";
+            return UNAVAILABLE + path + " is not readable by this user";
         } catch (final IOException e) {
             return UNAVAILABLE + path + ": " + e.getMessage();
         }
     }
 
     /**
-     * The whole content of a file that is no text.
+     * Reads a binary file.
      *
-     * @param path absolute.
-     * @return its bytes; none if it cannot be read.
+     * @param path an absolute path.
+     * @return the content, or an empty array if the file cannot be read.
      */
     public byte[] bytes(final String path) {
         try {
@@ -86,10 +77,10 @@ public final class HostFiles {
     }
 
     /**
-     * The choice that is set in a file that lists the choices, such as {@code always [madvise] never}.
+     * Reads the selected value from a file of the form {@code always [madvise] never}.
      *
-     * @param path absolute.
-     * @return what stands in brackets; the whole text if nothing does; or why it cannot be read.
+     * @param path an absolute path.
+     * @return the text in brackets, the whole content if there are no brackets, or an {@link #UNAVAILABLE} value.
      */
     public String choice(final String path) {
         final String text = text(path);
@@ -99,11 +90,11 @@ public final class HostFiles {
     }
 
     /**
-     * What follows a name in a file of lines {@code name : value}.
+     * Reads a field from a file of {@code name : value} lines.
      *
-     * @param path absolute, such as {@code /proc/cpuinfo}.
-     * @param name the name; the first line that has it counts.
-     * @return the value, or why there is none.
+     * @param path an absolute path, such as {@code /proc/cpuinfo}.
+     * @param name the field name.
+     * @return the value on the first matching line, or an {@link #UNAVAILABLE} value.
      */
     public String field(final String path, final String name) {
         final String text = text(path);
@@ -115,21 +106,16 @@ public final class HostFiles {
         return matcher.find() ? matcher.group(1).strip() : UNAVAILABLE + path + " has no line '" + name + "'";
     }
 
-    /**
-     * Whether something exists.
-     *
-     * @param path absolute.
-     * @return true if it does and may be seen.
-     */
+    /** Returns whether the absolute path exists and is visible to this user. */
     public boolean exists(final String path) {
         return Files.exists(resolve(path));
     }
 
     /**
-     * The names in a directory.
+     * Lists a directory.
      *
-     * @param path absolute.
-     * @return the names in alphabetical order; empty if it cannot be read.
+     * @param path an absolute path.
+     * @return the sorted entry names, or an empty list if the directory cannot be read.
      */
     public List<String> names(final String path) {
         try (Stream<Path> entries = Files.list(resolve(path))) {
@@ -142,9 +128,8 @@ public final class HostFiles {
     }
 
     private byte[] read(final String path) throws IOException {
-        // Not Files.readAllBytes: it starts with one byte where a file claims a length of 0, and /proc/sys gives no
-        // more
-        // after that.
+        // Files.readAllBytes starts with a one-byte read if the reported size is 0, and files in /proc/sys return no
+        // data after the first read.
         try (InputStream in = Files.newInputStream(resolve(path))) {
             final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             in.transferTo(bytes);

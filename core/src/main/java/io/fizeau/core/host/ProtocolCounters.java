@@ -3,16 +3,16 @@ package io.fizeau.core.host;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The kernel's counters of protocols, as {@code /proc/net/snmp} and {@code /proc/net/netstat} have them. Stateless. */
+/** A parser of the kernel's protocol counters in {@code /proc/net/snmp} and {@code /proc/net/netstat}. */
 public final class ProtocolCounters {
     private ProtocolCounters() {}
 
     /**
-     * Takes such a file apart: two lines for each protocol, the names, then the numbers.
+     * Parses the counters of one protocol, which consist of a line of names and a line of values.
      *
-     * @param text the file.
-     * @param protocol what stands before the colon.
-     * @return name to number; a number that cannot be read is left out.
+     * @param text the file content.
+     * @param protocol the line prefix before the colon.
+     * @return the values by name, without those that cannot be parsed.
      */
     public static Map<String, Long> parse(final String text, final String protocol) {
         final String[][] lines = text.lines()
@@ -24,7 +24,7 @@ public final class ProtocolCounters {
             try {
                 values.put(lines[0][i], Long.parseLong(lines[1][i]));
             } catch (final NumberFormatException e) {
-                // A column of another form is of no use, and the others still are.
+                // Skip a non-numeric column and keep the others.
                 values.remove(lines[0][i]);
             }
         }

@@ -1,4 +1,4 @@
-/** What can be read about the machine that a measurement ran on, as names and values. */
+/** Reads {@code /proc} and {@code /sys} for transports and the harness. */
 @NullMarked
 package io.fizeau.core.host;
 

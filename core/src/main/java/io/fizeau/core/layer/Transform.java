@@ -1,76 +1,75 @@
 package io.fizeau.core.layer;
 
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns messages into what travels instead of them, and back; one for each end of each connection, so it may hold state, such as
- * a key or a counter. If the two ends have to agree on something first, it has an {@link Opening}.
+ * The encoder and decoder of a {@link TransformLayer}. Each side of each connection has its own instance, which may
+ * hold state such as a key or a counter. A transform that must negotiate with its peer first provides an
+ * {@link LayerHandshake}.
  *
- * <p><b>Thread-safety.</b> {@link #encode} and {@link #onAccepted} are called by the connection's sending thread, {@link #decode}
- * by the delivering one. These may be two threads at the same time, so the two directions share nothing that changes. Where
- * callbacks may send while another thread does, one at a time encodes, and sends before the next one encodes.
+ * <p><b>Thread safety.</b> The sending thread calls {@link #encode} and {@link #onAccepted}, and the delivering thread
+ * calls {@link #decode}. These threads may run concurrently, so the two directions must not share mutable state. If
+ * callbacks can send concurrently with another thread, the layer serialises each encode with its send.
  *
- * <p>On the steady path neither direction allocates. A transform counts its buffers and native state in a
+ * <p><b>Memory.</b> Neither direction allocates in steady state. A transform counts its buffers and native state in a
  * {@link MemoryAccount}, which it closes in {@link #close}. If {@link #encode} or {@link #decode} throws
- * {@link MemoryBudget.ExceededException}, the connection is rejected. The constructor must not reserve memory.
+ * {@link io.fizeau.core.memory.MemoryBudgetExceededException}, the connection is rejected. The constructor must not reserve memory.
  */
 public interface Transform extends AutoCloseable {
     /**
-     * Turns a message into what travels. It may be called again for the same message, or for another one instead, if the
-     * connection did not take what came out; so state that must move on with each message that travels, such as a counter, moves
-     * on in {@link #onAccepted}.
+     * Encodes a message. If the connection does not accept the result, this method may be called again with the same or
+     * another message. Advance per-message state, such as a counter, in {@link #onAccepted} instead.
      *
-     * @param message holds the message; not to be written to.
-     * @param offset where it starts.
-     * @param length its length in bytes, 0 or more.
-     * @param target where the outcome goes, from 0; large enough for {@code length} and the layer's
-     *     {@linkplain TransformLayer#worstGrowthBytes worst growth}, and over an array.
-     * @return the length of the outcome in bytes.
+     * @param message the read-only buffer that contains the message.
+     * @param offset the index of the message's first byte.
+     * @param length the message length in bytes, which may be 0.
+     * @param target an array-backed buffer, written from index 0, with room for {@code length} plus the layer's
+     *     {@linkplain TransformLayer#maxOverheadBytes max overhead}.
+     * @return the encoded length in bytes.
      */
     int encode(DirectBuffer message, int offset, int length, MutableDirectBuffer target);
 
-    /** What was encoded last is on its way. */
+    /** Signals that the connection accepted the most recently encoded message. */
     default void onAccepted() {}
 
     /**
-     * Turns what has travelled back into the message. Called once for each: if the handler wants the message again later, it
-     * gets the same outcome again.
+     * Decodes a received message. Called once per message; a redelivery after a retry reuses the result.
      *
-     * @param encoded holds what has travelled; not to be written to, and valid only while the message is being delivered.
-     * @param offset where it starts.
-     * @param length its length in bytes, 0 or more. The peer may have sent anything.
-     * @param message to be {@linkplain DirectBuffer#wrap(DirectBuffer, int, int) wrapped} around the message: where it lies in
-     *     {@code encoded}, or in a buffer of the transform's own, which stays as it is until the next call.
+     * @param encoded the read-only buffer that contains the untrusted input. It is valid only during delivery.
+     * @param offset the index of the first encoded byte.
+     * @param length the encoded length in bytes, which may be 0.
+     * @param message a flyweight to {@linkplain DirectBuffer#wrap(DirectBuffer, int, int) wrap} around the decoded
+     *     message, either in place in {@code encoded} or in a buffer of the transform that stays unchanged until the
+     *     next call.
      */
-    Decoded decode(DirectBuffer encoded, int offset, int length, DirectBuffer message);
+    DecodeResult decode(DirectBuffer encoded, int offset, int length, DirectBuffer message);
 
     /**
-     * What the two ends tell each other before the connection is open for its user.
-     *
-     * @return the same opening at each call; null, unless overridden, if they have nothing to agree on.
+     * Returns the handshake that must complete before the connection opens, or null (the default) if there is none.
+     * Must return the same instance on each call.
      */
-    default @Nullable Opening opening() {
+    default @Nullable LayerHandshake handshake() {
         return null;
     }
 
     /**
-     * Frees what it holds outside the heap. Called when the connection has closed, perhaps while another thread encodes or decodes; whatever
-     * it then still makes goes nowhere. Idempotent.
+     * Releases off-heap resources after the connection has closed. May run concurrently with {@link #encode} or
+     * {@link #decode}, whose output is then discarded. Must be idempotent.
      */
     @Override
     default void close() {}
 
     /**
-     * Why {@link #decode} or the opening last dropped or rejected something, for the error handler, which is told of what was
-     * dropped once for each connection.
+     * Returns why {@link #decode} or the handshake last dropped or rejected a message. The reason is passed to the
+     * error handler; drops are reported once per connection.
      *
-     * @return a phrase without a full stop, and without secrets; null for something dropped that is usual on such a transport.
+     * @return a phrase without a full stop that reveals no secrets, or null for a drop that is routine on this
+     *     transport.
      */
-    default @Nullable String complaint() {
-        return "what the peer sent is not of this layer";
+    default @Nullable String rejectionReason() {
+        return "the message is not valid for this layer";
     }
 }

@@ -1,9 +1,8 @@
 package io.fizeau.core.layer;
 
-import io.fizeau.core.layer.Refusals.Tally;
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -18,110 +17,113 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection as the layer's user sees it, and at the same time the handler of the one below. What the sending thread uses and
- * what the delivering thread uses is apart. Where the transport's own threads deliver and another one may send, callbacks may send
- * while it does, and a lock keeps the two apart, as the transports' own do.
+ * The connection of a {@link TransformLayer}, and the handler of the underlying connection. Send state and receive
+ * state are separate. If internal threads deliver and concurrent sends are allowed, a callback can send at the same
+ * time as another thread, so a lock serialises the sends.
  */
 final class TransformConnection extends LayeredConnection {
-    private static final int LEAST_SCRATCH_BYTES = 256;
+    private static final int MIN_SCRATCH_BYTES = 256;
     /** An estimate for this object and the fixed state of its transform, such as ciphers. */
     private static final int STATE_BYTES = 8 << 10;
 
-    /** What this layer has made of the connection below. */
+    /** The layer's state, in addition to that of the underlying connection. */
     private enum Phase {
-        OPENING,
+        HANDSHAKING,
         OPEN,
         REJECTED,
-        LATE
+        TIMED_OUT
     }
 
-    private final Wrapping wrapping;
+    private final TransformNodeConfig config;
     private final Transform transform;
-    private final boolean isConnecting;
-    private final Refusals refusals;
+    private final boolean isClient;
+    private final RejectionReporter rejections;
     private final MemoryAccount memory = new MemoryAccount();
-    private final @Nullable Exchange exchange;
-    private final ReentrantLock lock = new ReentrantLock(); // held while something is encoded and sent, or said
+    private final @Nullable HandshakeDriver handshakeDriver;
+    private final ReentrantLock lock = new ReentrantLock(); // guards encode-and-send and the handshake
     private final AtomicReference<Phase> phase;
 
-    // Written by whoever connected and by the thread of the first callback, each before it uses it, and with the same
-    // value.
-    private int maxMessageBytes; // before below, as the next one
-    private boolean isLocking;
+    // Both the connecting thread and the thread of the first callback write these fields, with the same values, before
+    // reading them.
+    private int maxMessageBytes; // published by super.bind, as is the next field
+    private boolean needsSendLock;
 
-    private final UnsafeBuffer encoded = new UnsafeBuffer(new byte[0]); // the sender, under the lock if there is one
+    private final UnsafeBuffer encoded = new UnsafeBuffer(new byte[0]); // sending thread, under lock if needsSendLock
 
-    private final UnsafeBuffer message = new UnsafeBuffer(0, 0); // the delivering thread, as the next five
+    private final UnsafeBuffer message = new UnsafeBuffer(0, 0); // delivering thread only, as are the next five fields
     private volatile boolean isOpened;
-    private Opening.@Nullable Step due;
-    private boolean isHeard; // something of the opening, true or not
+    private HandshakeAction pendingAction;
+    private boolean hasReceivedHandshake; // whether any handshake message has arrived, valid or not
     private boolean isRetrying;
-    private int inPlaceOffset; // where the message lies in what has travelled; below 0 if it lies elsewhere
-    private volatile boolean isPolledToOpen; // the thread that polls the node
+    private int inPlaceOffset; // offset of the message within the encoded input; negative if it was copied
+    private volatile boolean isPollingHandshake; // written by the thread that polls the node
 
-    TransformConnection(final Wrapping wrapping, final ConnectionHandler handler, final @Nullable Tally tally) {
+    TransformConnection(
+            final TransformNodeConfig config,
+            final ConnectionHandler handler,
+            final @Nullable RejectionCounters counters) {
         super(handler);
-        this.wrapping = wrapping;
-        this.transform = wrapping.source().newTransform(tally == null);
-        this.isConnecting = tally == null;
-        this.refusals = new Refusals(wrapping.layer().name(), wrapping.context(), tally);
-        final Opening opening = transform.opening();
-        this.exchange = opening == null ? null : new Exchange(opening, wrapping, lock);
-        this.isOpened = opening == null;
-        this.phase = new AtomicReference<>(opening == null ? Phase.OPEN : Phase.OPENING);
+        this.config = config;
+        this.transform = config.source().newTransform(counters == null);
+        this.isClient = counters == null;
+        this.rejections = new RejectionReporter(config.layer().name(), config.context(), counters);
+        final LayerHandshake handshake = transform.handshake();
+        this.handshakeDriver = handshake == null ? null : new HandshakeDriver(handshake, config, lock);
+        this.isOpened = handshake == null;
+        this.phase = new AtomicReference<>(handshake == null ? Phase.OPEN : Phase.HANDSHAKING);
     }
 
     @Override
     public void bind(final Connection connection) {
         if (!isBound()) {
-            maxMessageBytes =
-                    Wrapping.longestThatFits(wrapping.layer(), wrapping.settings(), connection.maxMessageBytes());
-            // Where the transport's own threads run callbacks, these may send while another thread does. Where words
-            // may
-            // be lost, an exchange may still speak when the connection is open.
-            isLocking = wrapping.isSentConcurrently()
-                    && (connection.driving() == Driving.OWN || (exchange != null && !wrapping.isReliable()));
+            maxMessageBytes = TransformNodeConfig.maxMessageBytes(
+                    config.layer(), config.settings(), connection.maxMessageBytes());
+            // Callbacks on internal threads can send concurrently with another thread. On an unreliable transport, the
+            // handshake can also retransmit after the connection has opened.
+            needsSendLock = config.supportsConcurrentSend()
+                    && (connection.threadingMode() == ThreadingMode.INTERNAL
+                            || (handshakeDriver != null && !config.isReliable()));
             super.bind(connection);
         }
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        final Connection to = below();
+        final Connection underlying = below();
         if (!isOpened) {
-            return notOpen();
+            return notOpenStatus();
         }
         if (length > maxMessageBytes) {
-            return refused(to.state());
+            return rejectionStatus(underlying.state());
         }
         try {
-            return sendExclusively(to, buffer, offset, length);
-        } catch (final MemoryBudget.ExceededException e) {
-            reject(to, e.getMessage());
+            return sendExclusively(underlying, buffer, offset, length);
+        } catch (final MemoryBudgetExceededException e) {
+            reject(underlying, e.getMessage());
             return SendStatus.CLOSED;
         }
     }
 
     private SendStatus sendExclusively(
-            final Connection to, final DirectBuffer buffer, final int offset, final int length) {
-        if (!isLocking) {
-            return encodeAndSend(to, buffer, offset, length);
+            final Connection underlying, final DirectBuffer buffer, final int offset, final int length) {
+        if (!needsSendLock) {
+            return encodeAndSend(underlying, buffer, offset, length);
         }
         lock.lock();
         try {
-            return encodeAndSend(to, buffer, offset, length);
+            return encodeAndSend(underlying, buffer, offset, length);
         } finally {
             lock.unlock();
         }
     }
 
     private SendStatus encodeAndSend(
-            final Connection to, final DirectBuffer buffer, final int offset, final int length) {
-        final int bound = length + wrapping.layer().worstGrowthBytes(wrapping.settings(), length);
-        if (encoded.capacity() < bound) {
-            encoded.wrap(memory.ensureCapacity(encoded.byteArray(), Math.max(LEAST_SCRATCH_BYTES, bound)));
+            final Connection underlying, final DirectBuffer buffer, final int offset, final int length) {
+        final int maxEncodedBytes = length + config.layer().maxOverheadBytes(config.settings(), length);
+        if (encoded.capacity() < maxEncodedBytes) {
+            encoded.wrap(memory.ensureCapacity(encoded.byteArray(), Math.max(MIN_SCRATCH_BYTES, maxEncodedBytes)));
         }
-        final SendStatus status = to.send(encoded, 0, transform.encode(buffer, offset, length, encoded));
+        final SendStatus status = underlying.send(encoded, 0, transform.encode(buffer, offset, length, encoded));
         if (status == SendStatus.ACCEPTED) {
             transform.onAccepted();
         }
@@ -130,18 +132,18 @@ final class TransformConnection extends LayeredConnection {
 
     @Override
     public SendStatus flush() {
-        return isOpened ? below().flush() : notOpen();
+        return isOpened ? below().flush() : notOpenStatus();
     }
 
     @Override
     public SendStatus shutdownOutput() {
-        return isOpened ? below().shutdownOutput() : notOpen();
+        return isOpened ? below().shutdownOutput() : notOpenStatus();
     }
 
     @Override
     public int poll(final int limit) {
-        // One thread at a time: the node's poll may still be inside the one in which the connection opened.
-        return isOpened && !isPolledToOpen ? below().poll(limit) : 0;
+        // Only one thread may poll, and the node's poll that completed the handshake may not have returned yet.
+        return isOpened && !isPollingHandshake ? below().poll(limit) : 0;
     }
 
     @Override
@@ -165,48 +167,48 @@ final class TransformConnection extends LayeredConnection {
     public void onOpen(final Connection connection) {
         bind(connection);
         memory.charge(STATE_BYTES);
-        if (exchange == null) {
+        if (handshakeDriver == null) {
             handler().onOpen(this);
         } else {
-            exchange.begin(connection);
-            wrapping.watch().add(this);
+            handshakeDriver.start(connection);
+            config.handshakeMonitor().add(this);
         }
     }
 
     @Override
     public Delivery onMessage(
             final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        if (due != null && exchange != null) {
-            return go(connection, due, exchange.sayIfDue(connection));
+        if (pendingAction != null && handshakeDriver != null) {
+            return applyHandshakeAction(connection, pendingAction, handshakeDriver.sendIfPending(connection));
         }
         if (isRetrying) {
-            // Decoded already, and a transform with state must not see it twice. The transport may have moved it.
+            // A stateful transform must not decode a message twice. Rewrap it, because the transport may have moved it.
             if (inPlaceOffset >= 0) {
                 message.wrap(buffer, offset + inPlaceOffset, message.capacity());
             }
             return deliver();
         }
-        final Phase now = phase.get();
-        if (now == Phase.REJECTED || now == Phase.LATE) {
+        final Phase currentPhase = phase.get();
+        if (currentPhase == Phase.REJECTED || currentPhase == Phase.TIMED_OUT) {
             return Delivery.CONSUMED;
         }
-        final Decoded decoded;
+        final DecodeResult result;
         try {
-            decoded = transform.decode(buffer, offset, length, message);
-        } catch (final MemoryBudget.ExceededException e) {
+            result = transform.decode(buffer, offset, length, message);
+        } catch (final MemoryBudgetExceededException e) {
             reject(connection, e.getMessage());
             return Delivery.CONSUMED;
         }
-        switch (decoded) {
+        switch (result) {
             case MESSAGE -> {
-                inPlaceOffset = placeOf(buffer, offset, length);
+                inPlaceOffset = offsetInInput(buffer, offset, length);
                 return isOpened || open(connection) ? deliver() : Delivery.CONSUMED;
             }
-            case OPENING -> {
-                return hear(connection, buffer, offset, length);
+            case HANDSHAKE -> {
+                return onHandshakeMessage(connection, buffer, offset, length);
             }
-            case DROPPED -> refusals.drop(connection, transform.complaint());
-            case REJECTED -> reject(connection, transform.complaint());
+            case DROPPED -> rejections.drop(connection, transform.rejectionReason());
+            case REJECTED -> reject(connection, transform.rejectionReason());
         }
         return Delivery.CONSUMED;
     }
@@ -220,30 +222,33 @@ final class TransformConnection extends LayeredConnection {
         return delivery;
     }
 
-    private Delivery hear(final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        final Exchange heard = Objects.requireNonNull(exchange, "a transform without an opening answered OPENING");
-        final Opening.Step step = heard.hear(buffer, offset, length);
-        isHeard = true;
-        final boolean isSpeaking = step == Opening.Step.SAY || step == Opening.Step.SAY_AND_OPEN;
-        return go(connection, step, !isSpeaking || heard.say(connection));
+    private Delivery onHandshakeMessage(
+            final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
+        final HandshakeDriver driver =
+                Objects.requireNonNull(handshakeDriver, "a transform without a handshake returned HANDSHAKE");
+        final HandshakeAction action = driver.onMessage(buffer, offset, length);
+        hasReceivedHandshake = true;
+        final boolean mustSend = action == HandshakeAction.SEND || action == HandshakeAction.SEND_AND_OPEN;
+        return applyHandshakeAction(connection, action, !mustSend || driver.send(connection));
     }
 
-    private Delivery go(final Connection connection, final Opening.Step step, final boolean isSaid) {
-        due = isSaid ? null : step;
-        if (!isSaid) {
+    private Delivery applyHandshakeAction(
+            final Connection connection, final HandshakeAction action, final boolean isSent) {
+        pendingAction = isSent ? null : action;
+        if (!isSent) {
             return Delivery.RETRY;
         }
-        switch (step) {
-            case OPEN, SAY_AND_OPEN -> open(connection);
-            case DROP -> refusals.drop(connection, transform.complaint());
-            case REJECT -> reject(connection, transform.complaint());
-            case SAY, IGNORE -> {}
+        switch (action) {
+            case OPEN, SEND_AND_OPEN -> open(connection);
+            case DROP -> rejections.drop(connection, transform.rejectionReason());
+            case REJECT -> reject(connection, transform.rejectionReason());
+            case SEND, IGNORE -> {}
         }
         return Delivery.CONSUMED;
     }
 
     private boolean open(final Connection connection) {
-        if (!phase.compareAndSet(Phase.OPENING, Phase.OPEN)) {
+        if (!phase.compareAndSet(Phase.HANDSHAKING, Phase.OPEN)) {
             return false;
         }
         isOpened = true;
@@ -252,91 +257,97 @@ final class TransformConnection extends LayeredConnection {
     }
 
     /**
-     * Whether there is nothing to mind any more: says again what may be lost, and ends the connection if it takes too long to open.
+     * Retransmits the handshake message if it is due, and closes the connection if the handshake has timed out.
      *
-     * @param nowNs the time.
-     * @param isPolling whether the thread that polls the node asks: only that one speaks where the caller drives.
+     * @param isPollingThread whether this is the thread that polls the node, which alone may send in caller-driven mode.
+     * @return true if the handshake is over and needs no further checks.
      */
-    boolean isSettled(final long nowNs, final boolean isPolling) {
-        final Connection to = below();
-        if (exchange == null || phase.get() != Phase.OPENING || to.state() == ConnectionState.CLOSED) {
+    boolean checkHandshake(final long nowNs, final boolean isPollingThread) {
+        final Connection underlying = below();
+        if (handshakeDriver == null
+                || phase.get() != Phase.HANDSHAKING
+                || underlying.state() == ConnectionState.CLOSED) {
             return true;
         }
-        if (!exchange.isLate(nowNs)) {
-            if (isPolling == (to.driving() == Driving.CALLER)) {
-                exchange.remind(to, nowNs);
+        if (!handshakeDriver.isTimedOut(nowNs)) {
+            if (isPollingThread == (underlying.threadingMode() == ThreadingMode.CALLER)) {
+                handshakeDriver.retransmitIfDue(underlying, nowNs);
             }
             return false;
         }
-        if (phase.compareAndSet(Phase.OPENING, Phase.LATE)) {
-            refusals.refuse(to, "the opening exchange was not finished within " + exchange.timeoutMs() + " ms");
+        if (phase.compareAndSet(Phase.HANDSHAKING, Phase.TIMED_OUT)) {
+            rejections.reject(
+                    underlying, "the handshake did not complete within " + handshakeDriver.timeoutMs() + " ms");
         }
         return true;
     }
 
     /**
-     * Polls the connection below for what opens it, where nobody else does. By the thread that polls the node.
+     * Polls the underlying connection for handshake messages, which the application does not do before it is open.
+     * Called by the thread that polls the node.
      *
-     * @return how much was done.
+     * @return the work count.
      */
-    int pollToOpen() {
-        final Connection to = below();
-        if (to.driving() == Driving.OWN) {
+    int pollHandshake() {
+        final Connection underlying = below();
+        if (underlying.threadingMode() == ThreadingMode.INTERNAL) {
             return 0;
         }
-        isPolledToOpen = true;
-        final int work = isOpened ? 0 : to.poll(1);
-        isPolledToOpen = false;
-        return work;
+        isPollingHandshake = true;
+        final int workCount = isOpened ? 0 : underlying.poll(1);
+        isPollingHandshake = false;
+        return workCount;
     }
 
     @Override
     public void onClosed(final Connection connection, final CloseReason reason) {
         bind(connection);
         if (!isOpened && (reason == CloseReason.PEER_CLOSED || reason == CloseReason.PEER_LOST)) {
-            cutShort(connection);
+            onHandshakeAborted(connection);
         }
         try {
-            if (isOpened || isConnecting) { // else nobody has met it
+            if (isOpened || isClient) { // otherwise the handler has never seen this connection
                 handler().onClosed(this, translate(reason));
             }
         } finally {
-            wrapping.watch().remove(this);
+            config.handshakeMonitor().remove(this);
             memory.close();
             transform.close();
         }
     }
 
-    /** The peer has left during the opening exchange. One that has said nothing yet may have been there for another reason. */
-    private void cutShort(final Connection connection) {
-        if (isConnecting || (isHeard && phase.compareAndSet(Phase.OPENING, Phase.REJECTED))) {
-            refusals.noteCutShort(connection);
+    /**
+     * Reports a close during the handshake. A client that sent nothing may be unrelated to the layer, and is ignored.
+     */
+    private void onHandshakeAborted(final Connection connection) {
+        if (isClient || (hasReceivedHandshake && phase.compareAndSet(Phase.HANDSHAKING, Phase.REJECTED))) {
+            rejections.reportAbortedHandshake(connection);
         }
     }
 
     private void reject(final Connection connection, final @Nullable String reason) {
         if (phase.getAndSet(Phase.REJECTED) != Phase.REJECTED) {
-            refusals.refuse(connection, reason);
+            rejections.reject(connection, reason);
         }
     }
 
-    private int placeOf(final DirectBuffer buffer, final int offset, final int length) {
+    private int offsetInInput(final DirectBuffer buffer, final int offset, final int length) {
         if (message.byteArray() != buffer.byteArray()) {
             return -1;
         }
-        final long place = message.addressOffset() - buffer.addressOffset() - offset;
-        return place >= 0 && place + message.capacity() <= length ? (int) place : -1;
+        final long relativeOffset = message.addressOffset() - buffer.addressOffset() - offset;
+        return relativeOffset >= 0 && relativeOffset + message.capacity() <= length ? (int) relativeOffset : -1;
     }
 
     private CloseReason translate(final CloseReason reason) {
-        final Phase last = phase.get();
-        if (reason != CloseReason.LOCAL || last == Phase.OPEN || last == Phase.OPENING) {
+        final Phase finalPhase = phase.get();
+        if (reason != CloseReason.LOCAL || finalPhase == Phase.OPEN || finalPhase == Phase.HANDSHAKING) {
             return reason;
         }
-        return last == Phase.LATE && isConnecting ? CloseReason.UNREACHABLE : CloseReason.PROTOCOL_ERROR;
+        return finalPhase == Phase.TIMED_OUT && isClient ? CloseReason.UNREACHABLE : CloseReason.PROTOCOL_ERROR;
     }
 
-    private SendStatus notOpen() {
+    private SendStatus notOpenStatus() {
         return below().state() == ConnectionState.CLOSED ? SendStatus.CLOSED : SendStatus.NOT_CONNECTED;
     }
 }

@@ -2,7 +2,6 @@ package io.fizeau.core.layer;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.layer.Refusals.Tally;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -15,105 +14,104 @@ import io.fizeau.core.transport.NodeContext;
 import java.util.Set;
 
 /**
- * A layer that turns each message into another one, and back at the other end: a checksum, a seal, a compression. Its author
- * writes a {@link Transform}, says by how much a message may grow, and what that adds to the guarantees; the wrapping of nodes,
- * listeners, connections and handlers is done here, with every return code passed on and nothing allocated on the steady path.
+ * A layer that encodes each message on sending and decodes it on receipt, for example to add a checksum, encryption or
+ * compression. An implementation supplies a {@link Transform}, its max overhead per message, and the guarantees that it
+ * adds. This interface wraps the nodes, listeners, connections and handlers, propagates all return codes, and does not
+ * allocate in steady state.
  *
  * <pre>{@code
  * public final class ChecksumLayer implements TransformLayer {
  *     public String name() { return "checksum"; }
- *     public String description() { return "four bytes at the end of each message that must fit the rest"; }
- *     public TransformSource source(Settings settings, Guarantees below) { return isConnecting -> new Checksum(); }
- *     public int worstGrowthBytes(Settings settings, int messageBytes) { return 4; }
+ *     public String description() { return "appends a 4-byte checksum to each message"; }
+ *     public TransformSource source(Settings settings, Guarantees below) { return isClient -> new Checksum(); }
+ *     public int maxOverheadBytes(Settings settings, int messageBytes) { return 4; }
  * }
  * }</pre>
  *
- * <p>Put the class name into {@code META-INF/services/io.fizeau.core.transport.Layer}.
+ * <p>List the class in {@code META-INF/services/io.fizeau.core.transport.Layer}.
  */
 public interface TransformLayer extends Layer {
     /**
-     * Prepares the transforms of one node: reads what they share. Called once for each node.
+     * Creates the transform factory of a node and loads the state that its transforms share. Called once per node.
      *
      * @param settings values for {@link #options()}.
-     * @param below what is promised by what the layer is put around.
-     * @return what makes a transform for each end of each connection.
-     * @throws TransportException if something it needs cannot be had; the message says what to do.
+     * @param below the guarantees of the underlying stack.
+     * @throws TransportException if a required resource is unavailable.
      */
     TransformSource source(Settings settings, Guarantees below);
 
     /**
-     * By how much a message can grow at the worst.
+     * Returns the max number of bytes that encoding adds to a message of the given length. The result must not be
+     * negative and must not decrease as the length grows.
      *
      * @param settings values for {@link #options()}.
-     * @param messageBytes the length of a message.
-     * @return bytes, 0 or more; not less for a longer message.
      */
-    int worstGrowthBytes(Settings settings, int messageBytes);
+    int maxOverheadBytes(Settings settings, int messageBytes);
 
     /**
-     * What the layer promises beside what the transport below does.
+     * Returns the guarantees that this layer adds to those of the underlying stack. The default is none.
      *
      * @param settings values for {@link #options()}.
-     * @return the promises, none unless overridden.
      */
-    default Set<Guarantee> adds(final Settings settings) {
+    default Set<Guarantee> addedGuarantees(final Settings settings) {
         return Set.of();
     }
 
     /**
      * {@inheritDoc}
      *
-     * @throws TransportException if the transport below does not keep the boundaries of messages, or its longest message is too
-     *     short for this layer.
+     * @throws TransportException if the underlying transport does not preserve message boundaries, or its max message
+     *     length is too small for this layer.
      */
     @Override
     default Guarantees guarantees(final Settings settings, final Guarantees below) {
         if (!below.has(Guarantee.KEEPS_BOUNDARIES)) {
             throw TransportException.badRequest(
-                    "layer " + name() + " needs a transport that keeps the boundaries of messages");
+                    "layer " + name() + " requires a transport that preserves message boundaries");
         }
-        final int longest = Wrapping.longestThatFits(this, settings, below.maxMessageBytes());
-        return below.with(adds(settings).toArray(new Guarantee[0])).withMaxMessageBytes(longest);
+        final int maxMessageBytes = TransformNodeConfig.maxMessageBytes(this, settings, below.maxMessageBytes());
+        return below.with(addedGuarantees(settings).toArray(new Guarantee[0])).withMaxMessageBytes(maxMessageBytes);
     }
 
     @Override
-    default Node wrap(final Settings settings, final Guarantees promised, final Node below, final NodeContext context) {
-        return new TransformNode(below, Wrapping.of(this, settings, promised, context));
+    default Node wrap(
+            final Settings settings, final Guarantees guarantees, final Node below, final NodeContext context) {
+        return new TransformNode(below, TransformNodeConfig.of(this, settings, guarantees, context));
     }
 
-    /** Puts a {@link TransformConnection} around every connection of the node below. */
+    /** A node that wraps each connection of the underlying node in a {@link TransformConnection}. */
     final class TransformNode implements Node {
         private final Node below;
-        private final Wrapping wrapping;
+        private final TransformNodeConfig config;
 
-        TransformNode(final Node below, final Wrapping wrapping) {
+        TransformNode(final Node below, final TransformNodeConfig config) {
             this.below = below;
-            this.wrapping = wrapping;
+            this.config = config;
         }
 
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
-            final Tally tally = new Tally();
-            return tally.around(below.listen(
-                    address, new LayeredConnection.Accepting(() -> new TransformConnection(wrapping, handler, tally))));
+            final RejectionCounters counters = new RejectionCounters();
+            return counters.decorate(below.listen(
+                    address, new LayeredAcceptHandler(() -> new TransformConnection(config, handler, counters))));
         }
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
-            final TransformConnection connection = new TransformConnection(wrapping, handler, null);
+            final TransformConnection connection = new TransformConnection(config, handler, null);
             connection.bind(below.connect(address, connection));
             return connection;
         }
 
         @Override
         public int poll(final int limit) {
-            return wrapping.watch().poll() + below.poll(limit);
+            return config.handshakeMonitor().poll() + below.poll(limit);
         }
 
         @Override
         public void close() {
             below.close();
-            wrapping.watch().close();
+            config.handshakeMonitor().close();
         }
     }
 }

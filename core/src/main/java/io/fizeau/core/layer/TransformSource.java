@@ -1,33 +1,25 @@
 package io.fizeau.core.layer;
 
 /**
- * Makes the transforms of one node, and holds what they share, such as a key that was read from a file. Thread-safe: connections
- * are made by several threads.
+ * The factory of a node's {@link Transform}s. It holds their shared state, such as a key read from a file.
+ * Implementations must be thread-safe, because several threads create connections.
  */
 @FunctionalInterface
 public interface TransformSource {
     /**
-     * Makes the transform for one end of one connection.
+     * Creates the transform for one side of one connection.
      *
-     * @param isConnecting true at the end that connects, false at the one that accepts.
+     * @param isClient true on the client side, false on the server side.
      */
-    Transform newTransform(boolean isConnecting);
+    Transform newTransform(boolean isClient);
 
-    /**
-     * How long the longest message of an {@link Opening} is.
-     *
-     * @return bytes; 0 if the transforms have none.
-     */
-    default int openingBytes() {
+    /** Returns the max length of an {@link LayerHandshake} message, or 0 (the default) if there is no handshake. */
+    default int maxHandshakeBytes() {
         return 0;
     }
 
-    /**
-     * How long a connection may take to open once the one below is open, if the transforms have an {@link Opening}.
-     *
-     * @return nanoseconds.
-     */
-    default long openingTimeoutNs() {
+    /** Returns the timeout of the {@link LayerHandshake}, measured from when the underlying connection opens. */
+    default long handshakeTimeoutNs() {
         return 5_000_000_000L;
     }
 }

@@ -1,4 +1,4 @@
-/** What every layer needs that turns one message into another: all of it but the turning. */
+/** Support for layers that encode and decode individual messages: wrapping, handshakes and rejection counting. */
 @NullMarked
 package io.fizeau.core.layer;
 

@@ -6,31 +6,31 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one buffer of a connection takes from a {@link MemoryBudget}. Memory that the buffer does not need at the moment becomes its
- * spare: it gets it back without an allocation, unless another connection needed room meanwhile.
+ * The {@link MemoryBudget} reservation of one resizable connection buffer. An idle buffer can be cached as the lease's
+ * spare. The spare is reused without allocation, unless it has been evicted to make room for another connection.
  *
- * <p>{@link #take}, {@link #giveBack} and {@link #keepSpare} are called by the buffer's own thread, {@link #close()} by any.
+ * <p>Only the buffer's owner thread calls {@link #acquire}, {@link #release} and {@link #cacheSpare}. Any thread may call
+ * {@link #close()}.
  */
 public final class BufferLease {
-    /** Buffers up to this size are not counted: every connection has a few. */
+    /** Buffers up to this size are not counted, because every connection has a few. */
     public static final int UNCOUNTED_BYTES = 4 << 10;
 
-    /** Up to this size a buffer is kept for the next message, unless memory is scarce. */
-    private static final int KEPT_BYTES = 64 << 10;
+    /** An idle buffer up to this size is retained for the next message, unless memory is scarce. */
+    private static final int MAX_RETAINED_BYTES = 64 << 10;
 
     private static final long CLOSED = -1;
 
     private final MemoryBudget budget;
     private final boolean isDirect;
-    private final AtomicLong countedBytes = new AtomicLong(); // of what is in use; CLOSED after the end
+    private final AtomicLong countedBytes = new AtomicLong(); // bytes in use, or CLOSED
     private final AtomicReference<@Nullable ByteBuffer> spare = new AtomicReference<>();
-    private boolean isKnown; // by the buffer's thread: whether the budget knows this lease
+    private boolean isRegistered; // owner thread only: whether the budget tracks this lease
 
     /**
-     * Creates a lease that takes nothing yet.
+     * Creates an empty lease.
      *
-     * @param budget where from.
-     * @param isDirect whether its memory is outside the heap.
+     * @param isDirect whether the buffers are allocated off-heap.
      */
     public BufferLease(final MemoryBudget budget, final boolean isDirect) {
         this.budget = budget;
@@ -38,130 +38,115 @@ public final class BufferLease {
     }
 
     /**
-     * Takes memory.
+     * Returns an empty buffer with at least the given capacity.
      *
-     * @param capacityBytes at least how much.
-     * @return an empty buffer, which may be longer.
-     * @throws MemoryBudget.ExceededException if there is not enough left, or the lease is closed.
+     * @throws MemoryBudgetExceededException if the budget is exhausted or the lease is closed.
      */
-    public ByteBuffer take(final int capacityBytes) {
+    public ByteBuffer acquire(final int capacityBytes) {
         if (capacityBytes <= UNCOUNTED_BYTES) {
             return allocate(isDirect, capacityBytes);
         }
-        final ByteBuffer kept = spare.getAndSet(null);
-        if (kept != null) {
-            if (kept.capacity() >= capacityBytes) {
-                use(kept.capacity());
-                return kept.clear();
+        final ByteBuffer cached = spare.getAndSet(null);
+        if (cached != null) {
+            if (cached.capacity() >= capacityBytes) {
+                markInUse(cached.capacity());
+                return cached.clear();
             }
-            budget.release(cost(kept.capacity()));
+            budget.release(costBytes(cached.capacity()));
         }
-        if (!isKnown) {
-            isKnown = true;
-            budget.add(this);
+        if (!isRegistered) {
+            isRegistered = true;
+            budget.register(this);
         }
-        final long bytes = cost(capacityBytes);
+        final long bytes = costBytes(capacityBytes);
         if (!budget.reserve(bytes)) {
             if (countedBytes.get() == CLOSED) {
-                budget.remove(this);
+                budget.unregister(this);
             }
             throw budget.exceeded(bytes);
         }
-        use(capacityBytes);
+        markInUse(capacityBytes);
         try {
             return allocate(isDirect, capacityBytes);
         } catch (final OutOfMemoryError e) {
-            release(capacityBytes);
+            releaseCapacity(capacityBytes);
             throw e;
         }
     }
 
-    /**
-     * Gives memory back that was taken here. Nobody may use it any more.
-     *
-     * @param buffer the memory.
-     */
-    public void giveBack(final ByteBuffer buffer) {
-        release(buffer.capacity());
+    /** Releases a buffer that was acquired from this lease. The buffer must not be used afterwards. */
+    public void release(final ByteBuffer buffer) {
+        releaseCapacity(buffer.capacity());
     }
 
-    /**
-     * Whether memory that holds nothing should become the spare.
-     *
-     * @param capacityBytes its size.
-     * @return true if it is large, or memory is scarce.
-     */
-    public boolean isWorthSparing(final int capacityBytes) {
-        return capacityBytes > UNCOUNTED_BYTES && (capacityBytes > KEPT_BYTES || budget.isScarce());
+    /** Returns whether an idle buffer of this size should become the spare, because it is large or memory is scarce. */
+    public boolean shouldReleaseWhenIdle(final int capacityBytes) {
+        return capacityBytes > UNCOUNTED_BYTES && (capacityBytes > MAX_RETAINED_BYTES || budget.isScarce());
     }
 
-    /**
-     * Makes memory that was taken here the spare. The buffer may not use it until it takes it again.
-     *
-     * @param buffer the memory.
-     */
-    public void keepSpare(final ByteBuffer buffer) {
-        final long bytes = cost(buffer.capacity());
-        if (!count(-bytes)) {
-            return; // the end has released it
+    /** Caches a buffer from this lease as the spare. The caller must not use it unless it is acquired again. */
+    public void cacheSpare(final ByteBuffer buffer) {
+        final long bytes = costBytes(buffer.capacity());
+        if (!tryAddCounted(-bytes)) {
+            return; // close has already released it
         }
-        final ByteBuffer before = spare.getAndSet(buffer);
-        if (before != null) {
-            budget.release(cost(before.capacity()));
+        final ByteBuffer previous = spare.getAndSet(buffer);
+        if (previous != null) {
+            budget.release(costBytes(previous.capacity()));
         }
         if (countedBytes.get() == CLOSED) {
-            dropSpare();
+            evictSpare();
         }
     }
 
-    /** Ends it: all that was taken counts as given back. Idempotent. */
+    /** Releases all memory that this lease has reserved. Idempotent. */
     public void close() {
         final long bytes = countedBytes.getAndSet(CLOSED);
         if (bytes > 0) {
             budget.release(bytes);
         }
-        dropSpare();
-        budget.remove(this);
+        evictSpare();
+        budget.unregister(this);
     }
 
-    /** Gives up the spare, so that others find room. By any thread. */
-    void dropSpare() {
-        final ByteBuffer dropped = spare.getAndSet(null);
-        if (dropped != null) {
-            budget.release(cost(dropped.capacity()));
+    /** Evicts the spare to make room for other connections. Thread-safe. */
+    void evictSpare() {
+        final ByteBuffer evicted = spare.getAndSet(null);
+        if (evicted != null) {
+            budget.release(costBytes(evicted.capacity()));
         }
     }
 
-    /** Counts memory that is reserved. */
-    private void use(final int capacityBytes) {
-        final long bytes = cost(capacityBytes);
-        if (!count(bytes)) {
+    /** Counts already reserved memory as in use. */
+    private void markInUse(final int capacityBytes) {
+        final long bytes = costBytes(capacityBytes);
+        if (!tryAddCounted(bytes)) {
             budget.release(bytes);
-            budget.remove(this); // it may have been added after the end
+            budget.unregister(this); // it may have been registered after close
             throw budget.exceeded(bytes);
         }
     }
 
-    private void release(final int capacityBytes) {
-        final long bytes = cost(capacityBytes);
-        if (bytes > 0 && count(-bytes)) {
+    private void releaseCapacity(final int capacityBytes) {
+        final long bytes = costBytes(capacityBytes);
+        if (bytes > 0 && tryAddCounted(-bytes)) {
             budget.release(bytes);
         }
     }
 
-    /** Adds to what is in use; false after the end. */
-    private boolean count(final long bytes) {
-        long seen;
+    /** Adds to the bytes in use, or returns false if the lease is closed. */
+    private boolean tryAddCounted(final long bytes) {
+        long current;
         do {
-            seen = countedBytes.get();
-            if (seen == CLOSED) {
+            current = countedBytes.get();
+            if (current == CLOSED) {
                 return false;
             }
-        } while (!countedBytes.compareAndSet(seen, seen + bytes));
+        } while (!countedBytes.compareAndSet(current, current + bytes));
         return true;
     }
 
-    private long cost(final int capacityBytes) {
+    private long costBytes(final int capacityBytes) {
         if (capacityBytes <= UNCOUNTED_BYTES) {
             return 0;
         }
@@ -170,7 +155,7 @@ public final class BufferLease {
 
     /** Allocates a buffer that no budget counts. */
     public static ByteBuffer allocate(final boolean isDirect, final int capacityBytes) {
-        // Nothing is nothing: a direct buffer of no bytes would cost native memory and a cleaner.
+        // An empty direct buffer would still cost native memory and a cleaner.
         return isDirect && capacityBytes > 0
                 ? ByteBuffer.allocateDirect(capacityBytes)
                 : ByteBuffer.allocate(capacityBytes);

@@ -35,7 +35,7 @@ public final class MemoryAccount implements AutoCloseable {
     /**
      * Reserves the fixed state of a new connection. A transport calls this when it accepts a peer.
      *
-     * @throws MemoryBudget.ExceededException if the peer must be rejected; the call then reserves nothing.
+     * @throws MemoryBudgetExceededException if the peer must be rejected; the call then reserves nothing.
      */
     public synchronized void admit(final long heapBytes, final long offHeapBytes) {
         reserveBoth(heapBytes, heap.headroomBytes() / 2, offHeapBytes, offHeap.headroomBytes() / 2);
@@ -55,7 +55,7 @@ public final class MemoryAccount implements AutoCloseable {
     /**
      * Reserves additional memory that the caller is about to allocate.
      *
-     * @throws MemoryBudget.ExceededException if the budget is exhausted; the call then reserves nothing.
+     * @throws MemoryBudgetExceededException if the budget is exhausted; the call then reserves nothing.
      */
     public synchronized void reserve(final long heapBytes, final long offHeapBytes) {
         reserveBoth(
@@ -71,7 +71,7 @@ public final class MemoryAccount implements AutoCloseable {
      *
      * @param array an empty array, or one from this account.
      * @param minBytes the required length, at most 1 GiB.
-     * @throws MemoryBudget.ExceededException if the budget is exhausted; the old array stays counted.
+     * @throws MemoryBudgetExceededException if the budget is exhausted; the old array stays counted.
      */
     public byte[] ensureCapacity(final byte[] array, final int minBytes) {
         return array.length >= minBytes ? array : replace(array, BitUtil.findNextPositivePowerOfTwo(minBytes));
@@ -82,7 +82,7 @@ public final class MemoryAccount implements AutoCloseable {
      *
      * @param array an empty array, or one from this account.
      * @param lengthBytes the exact new length, at least the old one.
-     * @throws MemoryBudget.ExceededException if the budget is exhausted; the old array stays counted.
+     * @throws MemoryBudgetExceededException if the budget is exhausted; the old array stays counted.
      */
     public byte[] replace(final byte[] array, final int lengthBytes) {
         reserve(MemoryBudget.arrayBytes(lengthBytes) - MemoryBudget.arrayBytes(array.length), 0);

@@ -7,82 +7,63 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A limit on the memory that the connections of a process hold for messages, all of them together. Who wants more than is left is
- * refused at once, so that the rest of the process always finds memory. Thread-safe.
+ * A limit on the total message memory of all connections in a process. A reservation above the limit fails immediately,
+ * which protects the rest of the process from running out of memory. Thread-safe.
  *
- * <p>A process has two budgets: half of the heap, and half of what may be allocated outside of it. Buffers take their part through a
- * {@link BufferLease}. Memory that a connection holds until it closes is counted by a {@link MemoryAccount}.
+ * <p>A process has two budgets: half of the max heap and half of the max direct memory. Resizable buffers reserve
+ * through a {@link BufferLease}. Memory that a connection holds until it closes is counted by a {@link MemoryAccount}.
  */
 public final class MemoryBudget {
-    /** A budget has no room for what a connection needs. */
-    public static final class ExceededException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
-        /**
-         * Creates one, without a stack trace: a peer decides how often it is thrown.
-         *
-         * @param message what was wanted, and the limit.
-         */
-        ExceededException(final String message) {
-            super(message, null, false, false);
-        }
-    }
-
-    private static final int SHARE = 2;
+    private static final int JVM_LIMIT_DIVISOR = 2;
     private static final int HEADROOM_DIVISOR = 4;
 
-    /** From this size on an array can take twice its length, because G1 gives it whole regions of the heap. */
-    private static final int WHOLE_REGION_BYTES = 512 << 10;
+    /** From this size, an array can occupy twice its length, because G1 allocates whole regions for it. */
+    private static final int HUMONGOUS_THRESHOLD_BYTES = 512 << 10;
 
     private final String name;
     private final long limitBytes;
     private final AtomicLong usedBytes = new AtomicLong();
     private final Set<BufferLease> leases = ConcurrentHashMap.newKeySet();
 
-    /** Read once, when the first connection asks. */
-    private static final class OfProcess {
+    /** A lazy holder, initialised when the first connection needs a budget. */
+    private static final class ProcessBudgets {
         private static final MemoryBudget HEAP =
-                new MemoryBudget("on the heap (-Xmx)", Runtime.getRuntime().maxMemory() / SHARE);
-        private static final MemoryBudget DIRECT =
-                new MemoryBudget("outside the heap (-XX:MaxDirectMemorySize)", mostDirectBytes() / SHARE);
+                new MemoryBudget("on the heap (-Xmx)", Runtime.getRuntime().maxMemory() / JVM_LIMIT_DIVISOR);
+        private static final MemoryBudget DIRECT = new MemoryBudget(
+                "outside the heap (-XX:MaxDirectMemorySize)", maxDirectMemoryBytes() / JVM_LIMIT_DIVISOR);
 
-        private OfProcess() {}
+        private ProcessBudgets() {}
 
-        private static long mostDirectBytes() {
+        private static long maxDirectMemoryBytes() {
             final HotSpotDiagnosticMXBean flags = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             final long bytes = flags == null
                     ? 0
                     : Long.parseLong(flags.getVMOption("MaxDirectMemorySize").getValue());
-            return bytes > 0 ? bytes : Runtime.getRuntime().maxMemory(); // that is what 0 means
+            return bytes > 0 ? bytes : Runtime.getRuntime().maxMemory(); // 0 means the max heap size
         }
     }
 
     /**
-     * Creates a budget of which nothing is used.
+     * Creates an unused budget.
      *
-     * @param name where the memory is and which flag sets it, for messages.
-     * @param limitBytes how much may be used at the same time.
+     * @param name the memory area and the JVM flag that sizes it, for error messages.
+     * @param limitBytes the max total of all reservations.
      */
     public MemoryBudget(final String name, final long limitBytes) {
         this.name = name;
         this.limitBytes = limitBytes;
     }
 
-    /**
-     * One of the two budgets of this process.
-     *
-     * @param isDirect whether the memory is outside the heap.
-     * @return always the same one.
-     */
+    /** Returns the process-wide off-heap budget if {@code isDirect} is true, otherwise the heap budget. */
     public static MemoryBudget ofProcess(final boolean isDirect) {
-        return isDirect ? OfProcess.DIRECT : OfProcess.HEAP;
+        return isDirect ? ProcessBudgets.DIRECT : ProcessBudgets.HEAP;
     }
 
     /**
-     * Takes a part. If there is too little left, buffers that nobody uses at the moment are given up first.
+     * Reserves memory, and evicts all spare buffers if that is needed to make room.
      *
-     * @param bytes how much.
-     * @return false if nothing was taken, because the limit would be exceeded.
+     * @return false if the limit would be exceeded, in which case nothing is reserved.
      */
     public boolean reserve(final long bytes) {
         return reserve(bytes, 0);
@@ -92,7 +73,7 @@ public final class MemoryBudget {
         if (tryReserve(bytes, headroomBytes)) {
             return true;
         }
-        leases.forEach(BufferLease::dropSpare);
+        leases.forEach(BufferLease::evictSpare);
         return tryReserve(bytes, headroomBytes);
     }
 
@@ -107,58 +88,47 @@ public final class MemoryBudget {
 
     /** Returns the heap bytes to reserve for a byte array, including the waste of a G1 humongous allocation. */
     public static long arrayBytes(final int lengthBytes) {
-        return lengthBytes < WHOLE_REGION_BYTES ? lengthBytes : 2L * lengthBytes;
+        return lengthBytes < HUMONGOUS_THRESHOLD_BYTES ? lengthBytes : 2L * lengthBytes;
     }
 
     private boolean tryReserve(final long bytes, final long headroomBytes) {
-        long seen;
+        long current;
         do {
-            seen = usedBytes.get();
-            if (bytes - headroomBytes > limitBytes - seen) {
+            current = usedBytes.get();
+            if (bytes - headroomBytes > limitBytes - current) {
                 return false;
             }
-        } while (!usedBytes.compareAndSet(seen, seen + bytes));
+        } while (!usedBytes.compareAndSet(current, current + bytes));
         return true;
     }
 
-    /**
-     * Gives a part back.
-     *
-     * @param bytes as much as was reserved.
-     */
+    /** Releases an earlier reservation of the given size. */
     public void release(final long bytes) {
         usedBytes.addAndGet(-bytes);
     }
 
-    /**
-     * Whether more than half of it is used: time to hold nothing that is not needed.
-     *
-     * @return true if so.
-     */
+    /** Returns whether more than half of the budget is in use, so that idle buffers should be released. */
     public boolean isScarce() {
         return usedBytes.get() > limitBytes / 2;
     }
 
-    /**
-     * How much is used.
-     *
-     * @return bytes.
-     */
+    /** Returns the total of all current reservations. */
     public long usedBytes() {
         return usedBytes.get();
     }
 
-    ExceededException exceeded(final long bytes) {
-        return new ExceededException("a request for " + bytes + " bytes exceeds what remains of the memory budget of "
-                + limitBytes + " bytes " + name
-                + ": raise that JVM limit, or use a smaller maxMessage or fewer connections");
+    MemoryBudgetExceededException exceeded(final long bytes) {
+        return new MemoryBudgetExceededException(
+                "a request for " + bytes + " bytes exceeds what remains of the memory budget of "
+                        + limitBytes + " bytes " + name
+                        + ": raise that JVM limit, or use a smaller maxMessage or fewer connections");
     }
 
-    void add(final BufferLease lease) {
+    void register(final BufferLease lease) {
         leases.add(lease);
     }
 
-    void remove(final BufferLease lease) {
+    void unregister(final BufferLease lease) {
         leases.remove(lease);
     }
 }

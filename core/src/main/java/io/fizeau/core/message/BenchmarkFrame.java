@@ -5,27 +5,27 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The frame of every benchmark message, a flyweight: it is read and written in place in a buffer, and nothing is allocated.
+ * A flyweight for the header of a benchmark message. It reads and writes in place and does not allocate.
  *
  * <pre>{@code
  *  offset  bytes  field
- *       0      4  run: which run of a fork the message belongs to
- *       4      4  phase: which iteration, or which untimed pass, of that run
- *       8      8  sequence, from 0 in each phase
- *      16      8  intended send time, in nanoseconds of the sender's clock
- *      24      4  length of the whole message, in bytes, this header included
- *      28      4  checksum: CRC32C of the rest of the message, or 0 where it is not computed
- *      32      -  content
+ *       0      4  run: the run within the fork
+ *       4      4  phase: the iteration or untimed pass within the run
+ *       8      8  sequence number, from 0 in each phase
+ *      16      8  intended send time, in nanoseconds on the sender's clock
+ *      24      4  message length in bytes, including this header
+ *      28      4  checksum: CRC32C of the rest of the message, or 0 if not computed
+ *      32      -  payload
  * }</pre>
  *
- * The header consists of four little-endian words, whitened by {@link HeaderScrambler} with the sequence as the counter.
- * {@link MessageContent} fills the content and the checksum, and verifies them.
+ * <p>The header consists of four little-endian words, whitened by {@link HeaderScrambler} with the sequence number as
+ * the counter. {@link MessageContent} writes and verifies the payload and the checksum.
  *
- * <p>Stateless: every method takes the buffer and the offset, so any thread may use it. The accessors check no bounds beyond
- * what Agrona does: compare a message's length with {@link #HEADER_BYTES} before reading what somebody else wrote.
+ * <p>Stateless and thread-safe. Each method takes a buffer and the offset of the message. There are no bounds checks
+ * beyond Agrona's, so compare the length of a received message with {@link #HEADER_BYTES} before reading it.
  */
 public final class BenchmarkFrame {
-    /** Length of the header in bytes: the shortest benchmark message. */
+    /** The header length, which is also the min length of a benchmark message. */
     public static final int HEADER_BYTES = 32;
 
     static final int CHECKSUM_OFFSET = 28;
@@ -39,11 +39,9 @@ public final class BenchmarkFrame {
     private BenchmarkFrame() {}
 
     /**
-     * Writes a header, with a checksum of 0.
+     * Writes a header with a checksum of 0.
      *
-     * @param buffer where to.
-     * @param offset where the message starts.
-     * @param intendedNs the intended send time in nanoseconds.
+     * @param intendedNs the intended send time.
      * @param messageBytes the length of the whole message, at least {@link #HEADER_BYTES}.
      */
     public static void writeHeader(
@@ -70,62 +68,32 @@ public final class BenchmarkFrame {
         return word(buffer, offset, RUN_OFFSET);
     }
 
-    /**
-     * The run.
-     *
-     * @param offset where the message starts.
-     * @return the field.
-     */
+    /** Returns the run ID. */
     public static int run(final DirectBuffer buffer, final int offset) {
         return (int) runAndPhase(buffer, offset);
     }
 
-    /**
-     * The phase.
-     *
-     * @param offset where the message starts.
-     * @return the field.
-     */
+    /** Returns the phase ID. */
     public static int phase(final DirectBuffer buffer, final int offset) {
         return (int) (runAndPhase(buffer, offset) >>> Integer.SIZE);
     }
 
-    /**
-     * The sequence.
-     *
-     * @param offset where the message starts.
-     * @return the field.
-     */
+    /** Returns the sequence number. */
     public static long sequence(final DirectBuffer buffer, final int offset) {
         return HeaderScrambler.counter(key(buffer, offset));
     }
 
-    /**
-     * The intended send time.
-     *
-     * @param offset where the message starts.
-     * @return nanoseconds of the sender's clock.
-     */
+    /** Returns the intended send time on the sender's clock. */
     public static long intendedNs(final DirectBuffer buffer, final int offset) {
         return word(buffer, offset, INTENDED_OFFSET);
     }
 
-    /**
-     * The length that the sender wrote.
-     *
-     * @param offset where the message starts.
-     * @return bytes, header included.
-     */
+    /** Returns the message length that the sender wrote, including the header. */
     public static int messageBytes(final DirectBuffer buffer, final int offset) {
         return (int) word(buffer, offset, LENGTH_OFFSET);
     }
 
-    /**
-     * The checksum.
-     *
-     * @param offset where the message starts.
-     * @return the field, 0 where none was computed.
-     */
+    /** Returns the checksum, or 0 if none was computed. */
     public static int checksum(final DirectBuffer buffer, final int offset) {
         return (int) (word(buffer, offset, LENGTH_OFFSET) >>> Integer.SIZE);
     }

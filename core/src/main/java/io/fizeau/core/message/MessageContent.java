@@ -6,23 +6,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Content that follows from the header alone, so that a receiver can check every byte of a message without having seen the
- * sender's copy. It does not shrink when it is compressed. For untimed passes and the conformance kit; timed loops check sequence and length only.
- *
- * <p>Used by one thread at a time.
+ * Generates and verifies an incompressible payload that is a function of the header, so a receiver can check every byte
+ * without the sender's copy. Used by untimed passes and the TCK; timed loops check only sequence number and length. Not
+ * thread-safe.
  */
 public final class MessageContent {
-    private static final long GOLDEN = 0x9e3779b97f4a7c15L;
+    private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
     private final CRC32C crc = new CRC32C();
     private final byte[] scratch = new byte[4096];
 
-    /**
-     * Fills the content of a message whose header is written, and sets its checksum.
-     *
-     * @param buffer holds the header.
-     * @param offset where the message starts.
-     */
+    /** Writes the payload and the checksum of a message whose header has already been written. */
     public void fill(final MutableDirectBuffer buffer, final int offset) {
         final int messageBytes = BenchmarkFrame.messageBytes(buffer, offset);
         final long seed = seed(buffer, offset);
@@ -33,12 +27,9 @@ public final class MessageContent {
     }
 
     /**
-     * Whether a message is whole and as it was filled.
+     * Returns whether the length, the checksum and every payload byte of a message are correct.
      *
-     * @param buffer holds the message.
-     * @param offset where it starts.
-     * @param length its length as delivered.
-     * @return true if length, checksum and every byte of the content are right.
+     * @param length the delivered length in bytes.
      */
     public boolean isIntact(final DirectBuffer buffer, final int offset, final int length) {
         if (length < BenchmarkFrame.HEADER_BYTES || BenchmarkFrame.messageBytes(buffer, offset) != length) {
@@ -57,7 +48,7 @@ public final class MessageContent {
     }
 
     private static long seed(final DirectBuffer buffer, final int offset) {
-        return BenchmarkFrame.sequence(buffer, offset) * GOLDEN
+        return BenchmarkFrame.sequence(buffer, offset) * GOLDEN_GAMMA
                 + BenchmarkFrame.run(buffer, offset) * 31L
                 + BenchmarkFrame.phase(buffer, offset);
     }
@@ -75,11 +66,11 @@ public final class MessageContent {
     }
 
     private void update(final DirectBuffer buffer, final int offset, final int length) {
-        for (int done = 0; done < length; ) {
-            final int step = Math.min(scratch.length, length - done);
-            buffer.getBytes(offset + done, scratch, 0, step);
-            crc.update(scratch, 0, step);
-            done += step;
+        for (int position = 0; position < length; ) {
+            final int chunkBytes = Math.min(scratch.length, length - position);
+            buffer.getBytes(offset + position, scratch, 0, chunkBytes);
+            crc.update(scratch, 0, chunkBytes);
+            position += chunkBytes;
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The benchmark frame, read and written in place, and the content by which a message can be checked. */
+/** The wire format of benchmark messages: a flyweight for the header, and a verifiable payload. */
 @NullMarked
 package io.fizeau.core.message;
 

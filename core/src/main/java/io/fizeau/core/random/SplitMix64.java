@@ -1,23 +1,18 @@
 package io.fizeau.core.random;
 
 /**
- * The mixing step of SplitMix64 (Steele, Lea and Flood, <em>Fast splittable pseudorandom number generators</em>, OOPSLA 2014): a
- * word in, a word out that looks random. Stateless: counting up the input gives a sequence, any word of which can be had by itself.
+ * The mixing function of SplitMix64 (Steele, Lea and Flood, <em>Fast splittable pseudorandom number generators</em>,
+ * OOPSLA 2014). Stateless: applying it to a counter yields a pseudorandom sequence with random access.
  */
 public final class SplitMix64 {
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
     private static final int DISCARDED_BITS = 11;
-    /** Turns the upper 53 bits of a word into a number in (0, 1]. */
-    private static final double UNIT = 0x1.0p-53;
+    /** Scales a 53-bit integer to the unit interval. */
+    private static final double DOUBLE_UNIT = 0x1.0p-53;
 
     private SplitMix64() {}
 
-    /**
-     * One step: adds the constant and mixes.
-     *
-     * @param word any.
-     * @return 64 bits that follow from it.
-     */
+    /** Adds the golden gamma to a value and returns its 64-bit mix. */
     public static long mix(final long word) {
         long z = word + GOLDEN_GAMMA;
         z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
@@ -26,22 +21,17 @@ public final class SplitMix64 {
     }
 
     /**
-     * A number between 0 and 1 from a mixed word.
-     *
-     * @param mixed what {@link #mix} gave.
-     * @return more than 0 and at most 1, so that it has a logarithm.
+     * Converts a result of {@link #mix} to a uniform value in (0, 1]. Zero is excluded so that the logarithm exists.
      */
-    public static double unit(final long mixed) {
-        return ((mixed >>> DISCARDED_BITS) + 1) * UNIT;
+    public static double uniform(final long mixed) {
+        return ((mixed >>> DISCARDED_BITS) + 1) * DOUBLE_UNIT;
     }
 
     /**
-     * An exponentially distributed number, by inversion; to the bit the same everywhere.
-     *
-     * @param mixed what {@link #mix} gave.
-     * @return 0 or more.
+     * Converts a result of {@link #mix} to an exponentially distributed value by inverse transform sampling. The result
+     * is bit-identical on all platforms.
      */
     public static double exponential(final long mixed, final double mean) {
-        return -StrictMath.log(unit(mixed)) * mean;
+        return -StrictMath.log(uniform(mixed)) * mean;
     }
 }

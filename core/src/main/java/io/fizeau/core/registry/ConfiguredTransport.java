@@ -1,27 +1,24 @@
 package io.fizeau.core.registry;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.TransportSpec.SpecPart;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantees;
-import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A transport with its settings and the layers around it: what a spec string stands for, and what everybody but the
- * implementer of a transport works with. Immutable and thread-safe.
+ * A transport bound to its settings and layers: the resolved form of a {@link TransportSpec}. Callers use this class
+ * rather than the {@link Transport} SPI. Immutable and thread-safe.
  */
 public final class ConfiguredTransport {
-    /** A layer with its settings. */
-    record ConfiguredLayer(Layer layer, Settings settings) {}
 
     private final TransportSpec spec;
     private final Transport transport;
@@ -39,38 +36,26 @@ public final class ConfiguredTransport {
         this.layers = List.copyOf(layers);
     }
 
-    /**
-     * The spec it was made of.
-     *
-     * @return the spec.
-     */
+    /** Returns the spec from which this instance was resolved. */
     public TransportSpec spec() {
         return spec;
     }
 
-    /**
-     * The transport under the layers.
-     *
-     * @return the provider.
-     */
+    /** Returns the transport provider, without the layers. */
     public Transport transport() {
         return transport;
     }
 
-    /**
-     * The transport's settings.
-     *
-     * @return values for its options and the common ones.
-     */
+    /** Returns the values of the transport's options and the common options. */
     public Settings settings() {
         return settings;
     }
 
-    /** What is promised with all layers on. */
+    /** Returns the guarantees of the whole stack. */
     public Guarantees guarantees() {
         Guarantees guarantees = transport.guarantees(settings);
         for (final ConfiguredLayer layer : layers) {
-            guarantees = layer.layer.guarantees(layer.settings, guarantees);
+            guarantees = layer.layer().guarantees(layer.settings(), guarantees);
         }
         return guarantees;
     }
@@ -98,70 +83,61 @@ public final class ConfiguredTransport {
         final List<EffectiveSettings> stack = new ArrayList<>(List.of(transport.effectiveSettings(settings)));
         Guarantees below = transport.guarantees(settings);
         for (final ConfiguredLayer layer : layers) {
-            stack.add(layer.layer.effectiveSettings(layer.settings, below, stack.get(stack.size() - 1)));
-            below = layer.layer.guarantees(layer.settings, below);
+            stack.add(layer.layer().effectiveSettings(layer.settings(), below, stack.get(stack.size() - 1)));
+            below = layer.layer().guarantees(layer.settings(), below);
         }
         return stack;
     }
 
-    /**
-     * Whose threads can drive it.
-     *
-     * @return the ways offered.
-     */
-    public DrivingSupport driving() {
-        DrivingSupport driving = transport.driving(settings);
+    /** Returns the threading modes that the whole stack supports. */
+    public ThreadingSupport threadingSupport() {
+        ThreadingSupport support = transport.threadingSupport(settings);
         for (final ConfiguredLayer layer : layers) {
-            driving = layer.layer.driving(layer.settings, driving);
+            support = layer.layer().threadingSupport(layer.settings(), support);
         }
-        return driving;
+        return support;
     }
 
-    /**
-     * Whether it can run here.
-     *
-     * @return that it is available, or the first reason why not.
-     */
+    /** Checks the transport and then each layer, and returns the first unavailable result, if any. */
     public Availability availability() {
         Availability availability = transport.availability(settings);
         for (int i = 0; i < layers.size() && availability.isAvailable(); i++) {
-            availability = layers.get(i).layer.availability(layers.get(i).settings);
+            availability = layers.get(i).layer().availability(layers.get(i).settings());
         }
         return availability;
     }
 
-    /**
-     * An address on this host that is free.
-     *
-     * @return an address for {@link Node#listen}.
-     */
+    /** Returns an unused local address for {@link Node#listen}. */
     public Address loopbackAddress() {
         return transport.loopbackAddress(settings);
     }
 
     /**
-     * Opens a node, the layers around it.
+     * Opens a node and wraps it in the layers.
      *
-     * @param opener the node's name, where its threads come from and where its errors go.
-     * @return a new node, which the caller closes.
-     * @throws TransportException if it is not available, or something it needs cannot be had; nothing is left open then.
+     * @param callerContext the node's name, thread factory and error handler.
+     * @return a new node, which the caller must close.
+     * @throws TransportException if the stack or a required resource is unavailable. Resources acquired so far are
+     *     released.
      */
-    public Node open(final NodeContext opener) {
-        final NodeContext context = new NodeContext(opener.name(), opener.threads(), opener.errors(), spec.text());
+    public Node open(final NodeContext callerContext) {
+        final NodeContext context =
+                new NodeContext(callerContext.name(), callerContext.threads(), callerContext.errors(), spec.text());
         final Availability availability = availability();
         if (!availability.isAvailable()) {
-            throw new TransportException(
-                    TransportException.NextStep.FAIL_RUN, spec.text() + " cannot run here: " + availability.reason());
+            throw new TransportException(NextStep.FAIL_RUN, spec.text() + " cannot run here: " + availability.reason());
         }
-        Node node = PluginLoader.open(transport, context, inside -> transport.open(settings, inside));
-        Guarantees promised = transport.guarantees(settings);
+        Node node = PluginLoader.open(transport, context, pluginContext -> transport.open(settings, pluginContext));
+        Guarantees stackGuarantees = transport.guarantees(settings);
         try {
             for (final ConfiguredLayer layer : layers) {
-                final Guarantees below = promised;
-                promised = layer.layer.guarantees(layer.settings, below);
+                final Guarantees below = stackGuarantees;
+                stackGuarantees = layer.layer().guarantees(layer.settings(), below);
                 final Node inner = node;
                 node = PluginLoader.open(
-                        layer.layer, context, inside -> layer.layer.wrap(layer.settings, below, inner, inside));
+                        layer.layer(),
+                        context,
+                        pluginContext -> layer.layer().wrap(layer.settings(), below, inner, pluginContext));
             }
         } catch (final RuntimeException | Error e) {
             node.close();

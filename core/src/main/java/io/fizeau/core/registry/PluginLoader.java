@@ -27,20 +27,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The class loader of one plug-in: a transport or layer with its libraries. What the plug-in brings comes first, so it can have other versions
- * of libraries than Fizeau. Only the interface is shared: the packages {@code io.fizeau.core} and {@code org.agrona}. What the plug-in does not
- * bring is taken from Fizeau. Thread-safe.
+ * A child-first class loader for one plug-in: a transport or layer with its libraries, whose versions may differ from
+ * Fizeau's. The SPI packages {@code io.fizeau.core} and {@code org.agrona} always come from the parent, as do classes
+ * that the plug-in lacks. Thread-safe.
  *
- * <p>A process finds its plug-ins by the property {@value #PROPERTY}, which whoever starts a process hands on by {@link #jvmArguments()}. Each is
- * loaded once and stays for the life of the process.
+ * <p>The system property {@value #PROPERTY} lists the plug-ins of a process, and {@link #jvmArguments()} passes it to
+ * child processes. Each plug-in is loaded once and is never unloaded.
  */
 public final class PluginLoader extends URLClassLoader {
-    /** The property with the class paths of all plug-ins; two path separators stand between plug-ins. */
+    /** The system property that lists the class paths of all plug-ins, delimited by a doubled path separator. */
     public static final String PROPERTY = "fizeau.plugins";
 
-    private static final String BETWEEN = File.pathSeparator + File.pathSeparator;
+    private static final String PLUGIN_SEPARATOR = File.pathSeparator + File.pathSeparator;
     private static final String SERVICES = "META-INF/services/";
-    private static final Map<String, PluginLoader> LOADED = new ConcurrentHashMap<>();
+    private static final Map<String, PluginLoader> LOADERS = new ConcurrentHashMap<>();
 
     static {
         registerAsParallelCapable();
@@ -57,20 +57,20 @@ public final class PluginLoader extends URLClassLoader {
     }
 
     /**
-     * The plug-ins of a value of the property.
+     * Returns a loader for each plug-in. Loaders are cached by class path.
      *
-     * @param plugins the value; empty for none.
-     * @return a loader for each, the same one for the same class path.
+     * @param plugins a value of {@link #PROPERTY}; empty for none.
      */
     static List<PluginLoader> of(final String plugins) {
         return classPaths(plugins).stream()
-                .map(classPath -> LOADED.computeIfAbsent(text(List.of(classPath)), key -> new PluginLoader(classPath)))
+                .map(classPath -> LOADERS.computeIfAbsent(
+                        toPropertyValue(List.of(classPath)), key -> new PluginLoader(classPath)))
                 .toList();
     }
 
-    /** {@return the class path of each plug-in, out of a value of the property} */
+    /** Parses a value of {@link #PROPERTY} into the class path of each plug-in. */
     public static List<List<Path>> classPaths(final String plugins) {
-        return Stream.of(plugins.split(Pattern.quote(BETWEEN)))
+        return Stream.of(plugins.split(Pattern.quote(PLUGIN_SEPARATOR)))
                 .filter(text -> !text.isEmpty())
                 .map(text -> Stream.of(text.split(Pattern.quote(File.pathSeparator)))
                         .map(Path::of)
@@ -79,38 +79,31 @@ public final class PluginLoader extends URLClassLoader {
     }
 
     /**
-     * Writes a value of the property.
+     * Formats a value of {@link #PROPERTY}.
      *
-     * @param classPaths the class path of each plug-in: jars and folders of classes, none of them empty.
+     * @param classPaths the non-empty class path of each plug-in, as jars and class directories.
      */
-    public static String text(final List<List<Path>> classPaths) {
+    public static String toPropertyValue(final List<List<Path>> classPaths) {
         return classPaths.stream()
-                .map(each -> each.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)))
-                .collect(Collectors.joining(BETWEEN));
+                .map(classPath ->
+                        classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)))
+                .collect(Collectors.joining(PLUGIN_SEPARATOR));
     }
 
-    /**
-     * The value of the property in this process.
-     *
-     * @return empty if there are no plug-ins.
-     */
+    /** Returns the value of {@link #PROPERTY} in this process, which is empty if there are no plug-ins. */
     public static String installed() {
         return System.getProperty(PROPERTY, "");
     }
 
-    /**
-     * What hands the plug-ins of this process on to a child.
-     *
-     * @return arguments of a JVM, none if there are no plug-ins.
-     */
+    /** Returns the JVM arguments that pass this process's plug-ins to a child process, if there are any. */
     public static List<String> jvmArguments() {
         return jvmArguments(installed());
     }
 
     /**
-     * What gives plug-ins to a JVM.
+     * Returns the JVM arguments that install the given plug-ins.
      *
-     * @param plugins a value of the property; empty for none.
+     * @param plugins a value of {@link #PROPERTY}; empty for none.
      */
     public static List<String> jvmArguments(final String plugins) {
         return plugins.isEmpty() ? List.of() : List.of("-D" + PROPERTY + '=' + plugins);
@@ -121,31 +114,31 @@ public final class PluginLoader extends URLClassLoader {
         return provider.getClass().getClassLoader() instanceof PluginLoader;
     }
 
-    /** Jars and folders of classes, in the order of the class path. */
+    /** Returns the plug-in's jars and class directories in class path order. */
     public List<Path> classPath() {
         return classPath;
     }
 
-    /** The providers that the plug-in itself brings: its loader sees those of Fizeau, too. */
+    /** Returns the plug-in's own providers, excluding the built-in ones that are visible through the parent. */
     <T> Stream<T> providers(final Class<T> service) {
         return ServiceLoader.load(service, this).stream()
                 .filter(provider -> provider.type().getClassLoader() == this)
-                .map(provider -> call(provider));
+                .map(provider -> callInContext(provider));
     }
 
     /**
-     * Opens a node of a transport or layer. If a plug-in brings it, its loader is the context class loader of the threads of the node, and of the
-     * calling thread while it opens, listens or connects: libraries look for their parts there.
+     * Opens the node of a transport or layer. For a plug-in, its loader becomes the context class loader of the node's
+     * threads, and of the calling thread during open, listen and connect, because libraries load their components from
+     * it.
      *
      * @param provider the transport or layer.
-     * @param context is handed on.
-     * @param opening opens the node.
+     * @param opener creates the node from the context.
      */
-    static Node open(final Object provider, final NodeContext context, final Function<NodeContext, Node> opening) {
+    static Node open(final Object provider, final NodeContext context, final Function<NodeContext, Node> opener) {
         if (!(provider.getClass().getClassLoader() instanceof PluginLoader loader)) {
-            return opening.apply(context);
+            return opener.apply(context);
         }
-        final NodeContext inside = new NodeContext(
+        final NodeContext pluginContext = new NodeContext(
                 context.name(),
                 task -> {
                     final Thread thread = context.threads().newThread(task);
@@ -154,49 +147,49 @@ public final class PluginLoader extends URLClassLoader {
                 },
                 context.errors(),
                 context.spec());
-        return new PluginNode(loader, loader.call(() -> opening.apply(inside)));
+        return new PluginNode(loader, loader.callInContext(() -> opener.apply(pluginContext)));
     }
 
-    private <T> T call(final Supplier<T> work) {
+    private <T> T callInContext(final Supplier<T> action) {
         final Thread thread = Thread.currentThread();
-        final ClassLoader before = thread.getContextClassLoader();
+        final ClassLoader previous = thread.getContextClassLoader();
         thread.setContextClassLoader(this);
         try {
-            return work.get();
+            return action.get();
         } catch (final NoClassDefFoundError e) {
             throw TransportException.badRequest(
                     "the plug-in " + classPath.get(0) + " needs the class "
                             + String.valueOf(e.getMessage()).replace('/', '.')
-                            + ", which is not there: give --plugin a folder with the jar and its libraries, or its Maven project",
+                            + ", which was not found: pass --plugin a directory with the jar and its libraries, or its Maven project",
                     e);
         } finally {
-            thread.setContextClassLoader(before);
+            thread.setContextClassLoader(previous);
         }
     }
 
     @Override
-    protected Class<?> loadClass(final String name, final boolean isToResolve) throws ClassNotFoundException {
+    protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
             Class<?> type = findLoadedClass(name);
             if (type == null) {
                 type = name.startsWith("io.fizeau.core.") || name.startsWith("org.agrona.")
                         ? getParent().loadClass(name)
-                        : find(name);
+                        : findChildFirst(name);
             }
-            if (isToResolve) {
+            if (resolve) {
                 resolveClass(type);
             }
             return type;
         }
     }
 
-    private Class<?> find(final String name) throws ClassNotFoundException {
+    private Class<?> findChildFirst(final String name) throws ClassNotFoundException {
         try {
             return getPlatformClassLoader().loadClass(name);
-        } catch (final ClassNotFoundException notOfJava) {
+        } catch (final ClassNotFoundException notInPlatform) {
             try {
                 return findClass(name);
-            } catch (final ClassNotFoundException notOfThePlugin) {
+            } catch (final ClassNotFoundException notInPlugin) {
                 return getParent().loadClass(name);
             }
         }
@@ -204,39 +197,39 @@ public final class PluginLoader extends URLClassLoader {
 
     @Override
     public URL getResource(final String name) {
-        final URL own = findResource(name);
-        return own == null ? super.getResource(name) : own;
+        final URL pluginResource = findResource(name);
+        return pluginResource == null ? super.getResource(name) : pluginResource;
     }
 
     @Override
     public Enumeration<URL> getResources(final String name) throws IOException {
-        final List<URL> all = new ArrayList<>(Collections.list(findResources(name)));
-        // Where the plug-in has its own version of a service's interface, Fizeau's providers implement another one.
+        final List<URL> resources = new ArrayList<>(Collections.list(findResources(name)));
+        // If the plug-in has its own copy of a service interface, the parent's providers are incompatible with it.
         if (!name.startsWith(SERVICES)
                 || findResource(name.substring(SERVICES.length()).replace('.', '/') + ".class") == null) {
-            all.addAll(Collections.list(getParent().getResources(name)));
+            resources.addAll(Collections.list(getParent().getResources(name)));
         }
-        return Collections.enumeration(all);
+        return Collections.enumeration(resources);
     }
 
     private static URL url(final Path path) {
         try {
             return path.toUri().toURL();
         } catch (final MalformedURLException e) {
-            throw TransportException.badRequest(path + " has no form as a URL: " + e.getMessage());
+            throw TransportException.badRequest(path + " cannot be converted to a URL: " + e.getMessage());
         }
     }
 
-    /** A plug-in's node. Only what may load classes goes a longer way. */
+    /** A plug-in's node. Only calls that may load classes switch the context class loader. */
     private record PluginNode(PluginLoader loader, Node node) implements Node {
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
-            return loader.call(() -> node.listen(address, handler));
+            return loader.callInContext(() -> node.listen(address, handler));
         }
 
         @Override
         public Connection connect(final Address address, final ConnectionHandler handler) {
-            return loader.call(() -> node.connect(address, handler));
+            return loader.callInContext(() -> node.connect(address, handler));
         }
 
         @Override

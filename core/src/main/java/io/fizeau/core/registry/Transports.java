@@ -1,8 +1,6 @@
 package io.fizeau.core.registry;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.ConfiguredTransport.ConfiguredLayer;
-import io.fizeau.core.registry.TransportSpec.SpecPart;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
@@ -24,8 +22,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The transports and layers that are there: those of Fizeau and those of plug-ins, all found by {@link ServiceLoader}.
- * Immutable and thread-safe.
+ * The registry of built-in and plug-in transports and layers, discovered by {@link ServiceLoader}. Immutable and
+ * thread-safe.
  */
 public final class Transports {
     private final Map<String, Transport> transports;
@@ -37,10 +35,9 @@ public final class Transports {
     }
 
     /**
-     * What the context class loader of the calling thread sees.
+     * Loads the registry from the calling thread's context class loader and the plug-ins of this process.
      *
-     * @return the registry.
-     * @throws TransportException as {@link #load(ClassLoader)} does.
+     * @throws TransportException as specified by {@link #load(ClassLoader)}.
      */
     public static Transports installed() {
         final ClassLoader context = Thread.currentThread().getContextClassLoader();
@@ -48,89 +45,70 @@ public final class Transports {
     }
 
     /**
-     * What a class loader sees, and the plug-ins of this process ({@link PluginLoader}).
+     * Loads the registry from a class loader and the plug-ins of this process ({@link PluginLoader}).
      *
-     * @param loader the class loader.
-     * @return the registry.
-     * @throws TransportException if a provider cannot be loaded, throws, or has a name that is taken; the message names it.
+     * @throws TransportException if a provider cannot be loaded, throws, or has a duplicate name.
      */
     public static Transports load(final ClassLoader loader) {
         return load(loader, PluginLoader.installed());
     }
 
     /**
-     * What a class loader sees, and plug-ins.
+     * Loads the registry from a class loader and the given plug-ins.
      *
-     * @param loader the class loader.
-     * @param plugins their class paths, see {@link PluginLoader#text}; empty for none.
-     * @return the registry.
-     * @throws TransportException if a provider cannot be loaded, throws, or has a name that is taken; the message names it.
+     * @param plugins their class paths, as formatted by {@link PluginLoader#toPropertyValue}; empty for none.
+     * @throws TransportException if a provider cannot be loaded, throws, or has a duplicate name.
      */
     public static Transports load(final ClassLoader loader, final String plugins) {
         final List<PluginLoader> loaders = PluginLoader.of(plugins);
-        // Whoever asks on a thread of a plug-in: its loader sees the built-in ones as well.
+        // On a plug-in's thread, the context class loader is the plug-in's. Load the built-in providers from its
+        // parent.
         final ClassLoader base = loader instanceof PluginLoader ? loader.getParent() : loader;
         return new Transports(
                 load(base, loaders, Transport.class, Transport::name), load(base, loaders, Layer.class, Layer::name));
     }
 
     /**
-     * A registry of just these, for tests and embedding.
-     *
-     * @param transports the transports; names must differ.
-     * @param layers the layers; names must differ.
-     * @return the registry.
+     * Returns a registry of only the given providers, for tests and embedding. Names must be unique in each collection.
      */
     public static Transports of(final Collection<Transport> transports, final Collection<Layer> layers) {
         return new Transports(index(transports, "transport", Transport::name), index(layers, "layer", Layer::name));
     }
 
-    /**
-     * All transports, by name.
-     *
-     * @return an unmodifiable map in the order of names.
-     */
+    /** Returns an unmodifiable map of all transports, sorted by name. */
     public Map<String, Transport> transports() {
         return transports;
     }
 
-    /**
-     * All layers, by name.
-     *
-     * @return an unmodifiable map in the order of names.
-     */
+    /** Returns an unmodifiable map of all layers, sorted by name. */
     public Map<String, Layer> layers() {
         return layers;
     }
 
     /**
-     * Finds what a spec string names and checks its options.
+     * Parses and resolves a {@link TransportSpec}.
      *
-     * @param spec the spec string, see {@link TransportSpec}.
-     * @return a transport that can be opened.
-     * @throws TransportException if the string is malformed, or names a transport, layer or option that is not known; the
-     *     message lists those that are.
+     * @throws TransportException if the spec is malformed, names an unknown transport, layer or option, or has an
+     *     invalid value.
      */
     public ConfiguredTransport resolve(final String spec) {
         return resolve(TransportSpec.parse(spec));
     }
 
     /**
-     * Finds what a spec names and checks its options.
+     * Looks up the transport and layers of a spec and validates their options.
      *
-     * @param spec the spec.
-     * @return a transport that can be opened.
-     * @throws TransportException if it names a transport, layer or option that is not known; the message lists those that are.
+     * @throws TransportException if the spec names an unknown transport, layer or option, or has an invalid value.
      */
     public ConfiguredTransport resolve(final TransportSpec spec) {
         final SpecPart part = spec.transport();
-        final Transport transport = known(transports, "transport", part.name());
+        final Transport transport = lookUp(transports, "transport", part.name());
         final List<Option<?>> options = new ArrayList<>(transport.options());
         options.addAll(CommonOptions.all());
         final Settings settings = Settings.of(part.name(), options, part.options());
         final List<ConfiguredLayer> configured = new ArrayList<>();
         for (final SpecPart layerPart : spec.layers()) {
-            final Layer layer = known(layers, "layer", layerPart.name());
+            final Layer layer = lookUp(layers, "layer", layerPart.name());
             configured.add(
                     new ConfiguredLayer(layer, Settings.of(layerPart.name(), layer.options(), layerPart.options())));
         }
@@ -138,40 +116,42 @@ public final class Transports {
     }
 
     /**
-     * What a transport is without its layers and without security of its own, for comparisons: {@code tcp-nio} for {@code tcp-nio+crc32c},
-     * and for a TLS that says so ({@link Transport#withoutSecurity}).
+     * Returns the baseline of a transport: the same transport without layers and without built-in security
+     * ({@link Transport#withoutSecurity}). For example, the baseline of {@code tcp-nio+crc32c} is {@code tcp-nio}.
      *
-     * @param transport any transport.
-     * @return the bare one, with the options that both have; empty if it is bare already.
-     * @throws TransportException if what it names is not known here.
+     * @return the baseline, with the options that both support; empty if the transport is its own baseline.
+     * @throws TransportException if the baseline is not in this registry.
      */
-    public Optional<ConfiguredTransport> bare(final ConfiguredTransport transport) {
+    public Optional<ConfiguredTransport> baselineOf(final ConfiguredTransport transport) {
         final Map<String, String> given = transport.spec().transport().options();
-        final Optional<SpecPart> other = transport
+        final Optional<SpecPart> plaintextSpec = transport
                 .transport()
                 .withoutSecurity(transport.settings())
                 .map(text -> TransportSpec.parse(text).transport());
-        if (other.isEmpty()) {
+        if (plaintextSpec.isEmpty()) {
             return transport.spec().layers().isEmpty()
                     ? Optional.empty()
                     : Optional.of(resolve(new TransportSpec(transport.spec().transport(), List.of())));
         }
-        final Set<String> known = new HashSet<>();
-        known(transports, "transport", other.get().name()).options().forEach(option -> known.add(option.name()));
-        CommonOptions.all().forEach(option -> known.add(option.name()));
+        final Set<String> supportedNames = new HashSet<>();
+        lookUp(transports, "transport", plaintextSpec.get().name())
+                .options()
+                .forEach(option -> supportedNames.add(option.name()));
+        CommonOptions.all().forEach(option -> supportedNames.add(option.name()));
         final Map<String, String> options = new LinkedHashMap<>(given);
-        options.keySet().retainAll(known);
-        options.putAll(other.get().options());
-        return Optional.of(resolve(new TransportSpec(new SpecPart(other.get().name(), options), List.of())));
+        options.keySet().retainAll(supportedNames);
+        options.putAll(plaintextSpec.get().options());
+        return Optional.of(
+                resolve(new TransportSpec(new SpecPart(plaintextSpec.get().name(), options), List.of())));
     }
 
-    private static <T> T known(final Map<String, T> all, final String kind, final String name) {
-        final T found = all.get(name);
-        if (found == null) {
+    private static <T> T lookUp(final Map<String, T> providers, final String kind, final String name) {
+        final T provider = providers.get(name);
+        if (provider == null) {
             throw TransportException.badRequest("unknown " + kind + " '" + name + "': the known ones are "
-                    + (all.isEmpty() ? "none" : String.join(", ", all.keySet())));
+                    + (providers.isEmpty() ? "none" : String.join(", ", providers.keySet())));
         }
-        return found;
+        return provider;
     }
 
     private static <T> Map<String, T> load(
@@ -180,17 +160,18 @@ public final class Transports {
             final Class<T> service,
             final Function<T, String> name) {
         try {
-            final List<T> ofPlugins = plugins.stream()
+            final List<T> pluginProviders = plugins.stream()
                     .flatMap(plugin -> plugin.providers(service))
                     .toList();
-            final List<String> pluginTypes = ofPlugins.stream()
+            final List<String> pluginTypes = pluginProviders.stream()
                     .map(provider -> provider.getClass().getName())
                     .toList();
-            // A plug-in that also has a suite is on the class path too.
-            final Stream<T> ofFizeau = ServiceLoader.load(service, loader).stream()
+            // A plug-in that also contains a benchmark suite is on the class path too.
+            final Stream<T> builtInProviders = ServiceLoader.load(service, loader).stream()
                     .filter(provider -> !pluginTypes.contains(provider.type().getName()))
                     .map(ServiceLoader.Provider::get);
-            return index(Stream.concat(ofFizeau, ofPlugins.stream()).toList(), kind(service), name);
+            return index(
+                    Stream.concat(builtInProviders, pluginProviders.stream()).toList(), kind(service), name);
         } catch (final ServiceConfigurationError | LinkageError e) {
             final Throwable cause = e.getCause() == null ? e : e.getCause();
             throw TransportException.badRequest(
@@ -213,12 +194,12 @@ public final class Transports {
                 name = new SpecPart(nameOf.apply(provider), Map.of()).name();
             } catch (final RuntimeException e) {
                 throw TransportException.badRequest(
-                        kind + " " + provider.getClass().getName() + " cannot tell its name: " + e.getMessage(), e);
+                        kind + " " + provider.getClass().getName() + " has no valid name: " + e.getMessage(), e);
             }
-            final T other = byName.put(name, provider);
-            if (other != null) {
-                throw TransportException.badRequest("two " + kind + "s are called '" + name + "': "
-                        + other.getClass().getName() + " and "
+            final T duplicate = byName.put(name, provider);
+            if (duplicate != null) {
+                throw TransportException.badRequest("two " + kind + "s are named '" + name + "': "
+                        + duplicate.getClass().getName() + " and "
                         + provider.getClass().getName());
             }
         }

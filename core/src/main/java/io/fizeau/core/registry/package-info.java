@@ -1,4 +1,4 @@
-/** Finds transports and layers on the class path and turns a spec string into one that can be opened. */
+/** Discovery of transports, layers and plug-ins, and resolution of specs. */
 @NullMarked
 package io.fizeau.core.registry;
 

@@ -3,32 +3,32 @@ package io.fizeau.core.settings;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The options that every transport has. What they mean is fixed here, so that a spec string reads the same for all. */
+/** The options that every transport accepts, with the same meaning for all. */
 public final class CommonOptions {
-    /** Whose threads do the work. */
-    public static final Option<DrivingChoice> DRIVING = Option.choice(
-            "driving",
-            DrivingChoice.class,
-            DrivingChoice.AUTO,
-            "whose threads do the work: the caller's, the transport's own, or auto (the caller's where offered)");
+    /** The threading mode. */
+    public static final Option<ThreadingChoice> THREADING = Option.choice(
+            "threading",
+            ThreadingChoice.class,
+            ThreadingChoice.AUTO,
+            "threading mode: caller-driven, internal threads, or auto (caller-driven if supported)");
 
-    /** Whether messages may be held back to travel together. */
-    public static final Option<Sends> SENDS = Option.choice(
-            "sends", Sends.class, Sends.EACH, "let each message leave at once, or gather them until a flush");
+    /** The send mode, which controls batching. */
+    public static final Option<SendMode> SENDS = Option.choice(
+            "sends", SendMode.class, SendMode.EACH, "send each message immediately, or batch messages until a flush");
 
-    /** How the transport's own threads wait. */
-    public static final Option<Idle> IDLE = Option.choice(
-            "idle", Idle.class, Idle.BACKOFF, "how the transport's own threads wait when there is nothing to do");
+    /** The idle strategy of internal threads. */
+    public static final Option<IdleMode> IDLE = Option.choice(
+            "idle", IdleMode.class, IdleMode.BACKOFF, "idle strategy of the transport's internal threads");
 
     /** The batch size. Datagram and HTTP transports apply it only if it is given: see {@link #requestedBatchBytes}. */
-    public static final Option<Integer> GATHER_BYTES = Option.bytes(
-            "gatherBytes",
+    public static final Option<Integer> BATCH_BYTES = Option.bytes(
+            "batchBytes",
             64 << 10,
             1 << 10,
             16 << 20,
-            "with sends=gathered, the batch size of a write; if given, also of a datagram or HTTP request");
+            "with sends=batched, the batch size of a write; if given, also of a datagram or HTTP request");
 
-    /** How much data should be in flight on the path, for transports with a static flow control window. */
+    /** The target amount of data in flight, for transports with a static flow control window. */
     public static final Option<Integer> PATH_BYTES = Option.bytes(
             "pathBytes",
             0,
@@ -36,27 +36,23 @@ public final class CommonOptions {
             1 << 30,
             "bandwidth-delay product of the path plus headroom, 0 if unknown; the default window of aeron-udp");
 
-    private static final List<Option<?>> ALL = List.of(DRIVING, SENDS, GATHER_BYTES, PATH_BYTES, IDLE);
+    private static final List<Option<?>> ALL = List.of(THREADING, SENDS, BATCH_BYTES, PATH_BYTES, IDLE);
 
     private CommonOptions() {}
 
     /** Returns the batch size in bytes, or 0 if each message is sent at once. */
     public static int batchBytes(final Settings settings) {
-        return settings.get(SENDS) == Sends.GATHERED ? settings.get(GATHER_BYTES) : 0;
+        return settings.get(SENDS) == SendMode.BATCHED ? settings.get(BATCH_BYTES) : 0;
     }
 
     /** Returns the batch size in bytes if messages are batched and the spec states a size, otherwise empty. */
     public static OptionalInt requestedBatchBytes(final Settings settings) {
-        return settings.get(SENDS) == Sends.GATHERED && settings.isGiven(GATHER_BYTES)
-                ? OptionalInt.of(settings.get(GATHER_BYTES))
+        return settings.get(SENDS) == SendMode.BATCHED && settings.isGiven(BATCH_BYTES)
+                ? OptionalInt.of(settings.get(BATCH_BYTES))
                 : OptionalInt.empty();
     }
 
-    /**
-     * All of them.
-     *
-     * @return an unmodifiable list, in the order in which they are shown.
-     */
+    /** Returns an unmodifiable list of the common options in display order. */
     public static List<Option<?>> all() {
         return ALL;
     }

@@ -12,64 +12,58 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One option of a transport or a layer: its name in a spec string, its type, its default and its limits.
+ * A typed option of a transport or layer, with its name, default and valid range. Immutable and thread-safe.
  *
- * <p>The option is the only place that holds the default. Declare each one as a constant and read it with
- * {@link Settings#get(Option)}. Immutable and thread-safe.
+ * <p>Declare each option as a constant and read it with {@link Settings#get(Option)}. The option is the only place that
+ * defines the default. An option's name is used in specs, and its description is shown by {@code fizeau list}.
  *
- * @param <T> the type of its value.
+ * @param <T> the value type.
  */
 public final class Option<T> {
-    private static final Pattern NAME = Pattern.compile("[a-z][a-zA-Z0-9]*");
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,12})([kKmMgG]?)");
-    private static final Pattern TIME = Pattern.compile("(\\d{1,12})(ns|us|ms|s)");
+    private static final Pattern NAME_PATTERN = Pattern.compile("[a-z][a-zA-Z0-9]*");
+    private static final Pattern SIZE_PATTERN = Pattern.compile("(\\d{1,12})([kKmMgG]?)");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,12})(ns|us|ms|s)");
 
     private final String name;
     private final T defaultValue;
-    private final String allowed;
+    private final String allowedValues;
     private final String description;
     private final Function<String, T> parser;
 
     private Option(
             final String name,
             final T defaultValue,
-            final String allowed,
+            final String allowedValues,
             final String description,
             final Function<String, T> parser) {
-        if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("option name '" + name + "' is not of the form " + NAME);
+        if (!NAME_PATTERN.matcher(name).matches()) {
+            throw new IllegalArgumentException("option name '" + name + "' is not of the form " + NAME_PATTERN);
         }
         this.name = name;
         this.defaultValue = Objects.requireNonNull(defaultValue, "defaultValue");
-        this.allowed = allowed;
+        this.allowedValues = allowedValues;
         this.description = description;
         this.parser = parser;
     }
 
     /**
-     * A whole number within limits.
+     * Creates an integer option.
      *
-     * @param name its name in a spec string.
-     * @param defaultValue the value when it is not given.
-     * @param min the least allowed value.
-     * @param max the greatest allowed value.
-     * @param description what it sets, with its unit, for {@code fizeau list}.
+     * @param min the min value, inclusive.
+     * @param max the max value, inclusive.
+     * @param description one phrase that includes the unit.
      */
     public static Option<Integer> integer(
             final String name, final int defaultValue, final int min, final int max, final String description) {
         return new Option<>(name, defaultValue, min + " to " + max, description, text ->
-                (int) within(Long.parseLong(text), min, max));
+                (int) checkRange(Long.parseLong(text), min, max));
     }
 
     /**
-     * A size in bytes within limits, written plainly or with a suffix k, m or g (powers of 1024).
+     * Creates an option for a size in bytes. Values may have the suffix k, m or g, for powers of 1024.
      *
-     * @param name its name in a spec string.
-     * @param defaultBytes the value when it is not given.
-     * @param minBytes the least allowed value.
-     * @param maxBytes the greatest allowed value.
-     * @param description what it sets, for {@code fizeau list}.
-     * @return the option; its value is in bytes.
+     * @param minBytes the min value, inclusive.
+     * @param maxBytes the max value, inclusive.
      */
     public static Option<Integer> bytes(
             final String name,
@@ -79,17 +73,14 @@ public final class Option<T> {
             final String description) {
         return new Option<>(
                 name, defaultBytes, minBytes + " to " + maxBytes + " bytes, k, m and g allowed", description, text ->
-                        (int) within(parseSize(text), minBytes, maxBytes));
+                        (int) checkRange(parseSize(text), minBytes, maxBytes));
     }
 
     /**
-     * A duration within limits, written as a whole number with a unit: {@code ns}, {@code us}, {@code ms} or {@code s}.
+     * Creates a duration option. Values are integers with the unit {@code ns}, {@code us}, {@code ms} or {@code s}.
      *
-     * @param name its name in a spec string.
-     * @param defaultValue the value when it is not given.
-     * @param min the least allowed value.
-     * @param max the greatest allowed value.
-     * @param description what it sets, for {@code fizeau list}.
+     * @param min the min value, inclusive.
+     * @param max the max value, inclusive.
      */
     public static Option<Duration> duration(
             final String name,
@@ -100,42 +91,33 @@ public final class Option<T> {
         return new Option<>(
                 name,
                 defaultValue,
-                formatTime(min) + " to " + formatTime(max),
+                formatDuration(min) + " to " + formatDuration(max),
                 description,
-                text -> Duration.ofNanos(within(parseTimeNs(text), min.toNanos(), max.toNanos())));
+                text -> Duration.ofNanos(checkRange(parseDurationNs(text), min.toNanos(), max.toNanos())));
     }
 
     /**
-     * One constant of an enum, written in lower case with dashes.
+     * Creates an enum option. Values are the names of the constants in lower case, with hyphens for underscores.
      *
-     * @param name its name in a spec string.
-     * @param defaultValue the value when it is not given.
-     * @param description what it sets, for {@code fizeau list}.
-     * @param <E> the enum.
+     * @param <E> the enum type.
      */
     public static <E extends Enum<E>> Option<E> choice(
             final String name, final Class<E> type, final E defaultValue, final String description) {
         final E[] constants = Objects.requireNonNull(type.getEnumConstants(), "not an enum");
-        final String known =
-                String.join(", ", Arrays.stream(constants).map(Option::spelling).toList());
+        final String constantNames = String.join(
+                ", ", Arrays.stream(constants).map(Option::toOptionValue).toList());
         return new Option<>(
                 name,
                 defaultValue,
-                known,
+                constantNames,
                 description,
                 text -> Stream.of(constants)
-                        .filter(constant -> spelling(constant).equals(text))
+                        .filter(constant -> toOptionValue(constant).equals(text))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("not a known value")));
     }
 
-    /**
-     * A switch: {@code true} or {@code false}.
-     *
-     * @param name its name in a spec string.
-     * @param defaultValue the value when it is not given.
-     * @param description what it sets, for {@code fizeau list}.
-     */
+    /** Creates a boolean option, whose values are {@code true} and {@code false}. */
     public static Option<Boolean> flag(final String name, final boolean defaultValue, final String description) {
         return new Option<>(name, defaultValue, "true, false", description, text -> switch (text) {
             case "true" -> true;
@@ -145,83 +127,59 @@ public final class Option<T> {
     }
 
     /**
-     * Any text, such as a directory. What a spec string reserves is written percent-encoded there.
+     * Creates a string option, such as a directory. Reserved characters must be percent-encoded in a spec.
      *
-     * @param name its name in a spec string.
-     * @param defaultValue the value when it is not given; often empty, for "not set".
-     * @param description what it sets, for {@code fizeau list}.
+     * @param defaultValue the default, which is often empty to mean "not set".
      */
     public static Option<String> text(final String name, final String defaultValue, final String description) {
         return new Option<>(name, defaultValue, "any text", description, Function.identity());
     }
 
     /**
-     * Reads a value.
+     * Parses and validates a value.
      *
-     * @param text what the user wrote.
-     * @return the value.
-     * @throws TransportException if the text is not a value of this option; the message names it and the limits.
+     * @throws TransportException if the value is malformed or out of range.
      */
     public T parse(final String text) {
         try {
             return parser.apply(text);
         } catch (final IllegalArgumentException e) {
             throw TransportException.badRequest(
-                    "option " + name + "=" + text + " is not allowed: it takes " + allowed, e);
+                    "option " + name + "=" + text + " is not allowed: it takes " + allowedValues, e);
         }
     }
 
-    /**
-     * Its name in a spec string.
-     *
-     * @return letters and digits, starting with a lower-case letter.
-     */
+    /** Returns the name used in specs, which starts with a lower-case letter and consists of letters and digits. */
     public String name() {
         return name;
     }
 
-    /** The value when it is not given. */
+    /** Returns the default value. */
     public T defaultValue() {
         return defaultValue;
     }
 
-    /**
-     * The default as a user would write it.
-     *
-     * @return the default's text form.
-     */
+    /** Returns the default value in spec syntax. */
     public String defaultText() {
         return format(defaultValue);
     }
 
-    /**
-     * What values it takes, for messages and listings.
-     *
-     * @return a phrase such as {@code 1 to 64} or {@code spin, yield}.
-     */
-    public String allowed() {
-        return allowed;
+    /** Returns a description of the valid values, such as {@code 1 to 64} or {@code spin, yield}. */
+    public String allowedValues() {
+        return allowedValues;
     }
 
-    /**
-     * The values of an option that is a choice or a switch.
-     *
-     * @return each as a user would write it; empty if it takes numbers, times or any text.
-     */
+    /** Returns the values of an enum or boolean option in spec syntax, or an empty list for other types. */
     public List<String> choices() {
         if (defaultValue instanceof Enum<?> constant) {
             return Arrays.stream(constant.getDeclaringClass().getEnumConstants())
-                    .map(Option::spelling)
+                    .map(Option::toOptionValue)
                     .toList();
         }
         return defaultValue instanceof Boolean ? List.of("true", "false") : List.of();
     }
 
-    /**
-     * What it sets.
-     *
-     * @return one phrase without a full stop.
-     */
+    /** Returns the description, which is one phrase without a full stop. */
     public String description() {
         return description;
     }
@@ -233,16 +191,16 @@ public final class Option<T> {
 
     static String format(final Object value) {
         if (value instanceof Enum<?> constant) {
-            return spelling(constant);
+            return toOptionValue(constant);
         }
-        return value instanceof Duration duration ? formatTime(duration) : value.toString();
+        return value instanceof Duration duration ? formatDuration(duration) : value.toString();
     }
 
-    private static String spelling(final Enum<?> constant) {
+    private static String toOptionValue(final Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static long within(final long value, final long min, final long max) {
+    private static long checkRange(final long value, final long min, final long max) {
         if (value < min || value > max) {
             throw new IllegalArgumentException("out of range");
         }
@@ -250,7 +208,7 @@ public final class Option<T> {
     }
 
     private static long parseSize(final String text) {
-        final Matcher matcher = SIZE.matcher(text);
+        final Matcher matcher = SIZE_PATTERN.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("not a size");
         }
@@ -263,8 +221,8 @@ public final class Option<T> {
         return Long.parseLong(matcher.group(1)) << shift;
     }
 
-    private static long parseTimeNs(final String text) {
-        final Matcher matcher = TIME.matcher(text);
+    private static long parseDurationNs(final String text) {
+        final Matcher matcher = DURATION_PATTERN.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("not a duration");
         }
@@ -277,11 +235,11 @@ public final class Option<T> {
         try {
             return Math.multiplyExact(Long.parseLong(matcher.group(1)), factor);
         } catch (final ArithmeticException e) {
-            throw new IllegalArgumentException("too long a time", e);
+            throw new IllegalArgumentException("duration overflow", e);
         }
     }
 
-    private static String formatTime(final Duration duration) {
+    private static String formatDuration(final Duration duration) {
         final long ns = duration.toNanos();
         if (ns % 1_000_000_000L == 0) {
             return ns / 1_000_000_000L + "s";

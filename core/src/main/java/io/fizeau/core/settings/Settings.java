@@ -7,45 +7,45 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The values of a transport's or a layer's options: what was given, checked, and the defaults of the rest.
+ * The validated option values of a transport or layer, including defaults. Immutable and thread-safe.
  *
- * <p>Immutable and thread-safe. Reading boxes the value, so read once, when the node opens, and never on the hot path.
+ * <p>Values are boxed and looked up by name, so read them when the node opens and never on the hot path.
  */
 public final class Settings {
     private final String owner;
-    private final List<Option<?>> known;
+    private final List<Option<?>> declaredOptions;
     private final Map<String, String> given;
     private final Map<String, Object> values;
 
-    private Settings(final String owner, final List<Option<?>> known, final Map<String, String> given) {
+    private Settings(final String owner, final List<Option<?>> declaredOptions, final Map<String, String> given) {
         this.owner = owner;
-        this.known = known;
+        this.declaredOptions = declaredOptions;
         this.given = Collections.unmodifiableMap(new LinkedHashMap<>(given));
         this.values = new LinkedHashMap<>();
-        known.forEach(option -> values.put(option.name(), option.defaultValue()));
+        declaredOptions.forEach(option -> values.put(option.name(), option.defaultValue()));
         given.forEach((name, text) -> values.put(name, parse(name, text)));
     }
 
     /**
-     * Checks what was given against the options that exist.
+     * Validates explicit values against the declared options.
      *
-     * @param owner the transport or layer, for messages.
-     * @param known its options; names must differ.
-     * @param given name to text, in the order written.
-     * @throws TransportException if a name is unknown (the known ones are listed) or a value is not allowed.
+     * @param owner the name of the transport or layer, for error messages.
+     * @param declaredOptions its options, which must have distinct names.
+     * @param given the unparsed values by name, in spec order.
+     * @throws TransportException if a name is unknown or a value is invalid.
      */
-    public static Settings of(final String owner, final List<Option<?>> known, final Map<String, String> given) {
-        return new Settings(owner, List.copyOf(known), given);
+    public static Settings of(
+            final String owner, final List<Option<?>> declaredOptions, final Map<String, String> given) {
+        return new Settings(owner, List.copyOf(declaredOptions), given);
     }
 
     /**
-     * The value of an option.
+     * Returns the explicit value of an option, or its default.
      *
-     * @param option one of the options these settings were made of.
-     * @param <T> its type.
-     * @return what was given, or the default.
+     * @param <T> the value type.
+     * @throws IllegalArgumentException if the option is not declared in these settings.
      */
-    @SuppressWarnings("unchecked") // the constructor stored what this very option's parser or default gave
+    @SuppressWarnings("unchecked") // the constructor stored this option's parsed or default value
     public <T> T get(final Option<T> option) {
         final Object value = values.get(option.name());
         if (value == null) {
@@ -55,16 +55,16 @@ public final class Settings {
     }
 
     /**
-     * The same settings with one option set anew.
+     * Returns a copy with one option set.
      *
-     * @param option one of the options these settings were made of.
-     * @param text its value as a user would write it.
-     * @throws TransportException if the value is not allowed.
+     * @param option a declared option.
+     * @param text the value in spec syntax.
+     * @throws TransportException if the value is invalid.
      */
     public Settings with(final Option<?> option, final String text) {
         final Map<String, String> changed = new LinkedHashMap<>(given);
         changed.put(option.name(), text);
-        return new Settings(owner, known, changed);
+        return new Settings(owner, declaredOptions, changed);
     }
 
     /**
@@ -77,20 +77,12 @@ public final class Settings {
         return isGiven(option) ? this : with(option, Option.format(value));
     }
 
-    /**
-     * Whether the user set an option, or its default holds.
-     *
-     * @return true if it was given.
-     */
+    /** Returns whether an option was set explicitly. */
     public boolean isGiven(final Option<?> option) {
         return given.containsKey(option.name());
     }
 
-    /**
-     * What was given, in the order written.
-     *
-     * @return an unmodifiable map of name to text, without defaults.
-     */
+    /** Returns an unmodifiable map of the explicit, unparsed values by name, in spec order. */
     public Map<String, String> given() {
         return given;
     }
@@ -102,13 +94,9 @@ public final class Settings {
         return Collections.unmodifiableMap(texts);
     }
 
-    /**
-     * The options these settings were made of.
-     *
-     * @return an unmodifiable list.
-     */
-    public List<Option<?>> known() {
-        return known;
+    /** Returns an unmodifiable list of the declared options. */
+    public List<Option<?>> declaredOptions() {
+        return declaredOptions;
     }
 
     @Override
@@ -117,11 +105,12 @@ public final class Settings {
     }
 
     private Object parse(final String name, final String text) {
-        final Option<?> option = known.stream()
-                .filter(each -> each.name().equals(name))
+        final Option<?> option = declaredOptions.stream()
+                .filter(candidate -> candidate.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> TransportException.badRequest(owner + " has no option '" + name
-                        + "': the known ones are " + (known.isEmpty() ? "none" : String.join(", ", values.keySet()))));
+                .orElseThrow(
+                        () -> TransportException.badRequest(owner + " has no option '" + name + "': the known ones are "
+                                + (declaredOptions.isEmpty() ? "none" : String.join(", ", values.keySet()))));
         try {
             return option.parse(text);
         } catch (final TransportException e) {

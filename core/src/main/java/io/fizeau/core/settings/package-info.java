@@ -1,4 +1,4 @@
-/** Typed, validated options of transports and layers, and the few that all of them share. */
+/** Typed, validated options of transports and layers, and the options common to all transports. */
 @NullMarked
 package io.fizeau.core.settings;
 

@@ -3,37 +3,32 @@ package io.fizeau.core.transport;
 import io.fizeau.core.error.TransportException;
 
 /**
- * Whether something can run on this host and this JVM.
+ * The result of checking whether a transport or layer can run on this host and JVM. Immutable.
  *
- * @param isAvailable true if it can.
- * @param reason if it cannot, why, and what would change it, in one line; else empty.
+ * @param isAvailable true if it can run.
+ * @param reason one line that states the cause and the remedy if it cannot run, otherwise empty.
  */
 public record Availability(boolean isAvailable, String reason) {
-    private static final Availability YES = new Availability(true, "");
+    private static final Availability AVAILABLE = new Availability(true, "");
 
-    /** Checks that a reason is given just when it is needed. */
+    /** Validates that the reason is non-empty if and only if the result is unavailable. */
     public Availability {
         if (isAvailable != reason.isEmpty()) {
-            throw TransportException.badRequest("a reason belongs to what is not available, and only to that");
+            throw TransportException.badRequest("reason must be empty if available, and non-empty if unavailable");
         }
     }
 
-    /**
-     * It can run.
-     *
-     * @return an availability without a reason.
-     */
-    public static Availability yes() {
-        return YES;
+    /** Returns the result for a transport or layer that can run. */
+    public static Availability available() {
+        return AVAILABLE;
     }
 
     /**
-     * It cannot run.
+     * Returns the result for a transport or layer that cannot run.
      *
-     * @param reason why, and what would change it, in one line.
-     * @return an availability with that reason.
+     * @param reason one line that states the cause and the remedy; not empty.
      */
-    public static Availability no(final String reason) {
+    public static Availability unavailable(final String reason) {
         return new Availability(false, reason);
     }
 }

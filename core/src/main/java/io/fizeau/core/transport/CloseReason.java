@@ -1,17 +1,17 @@
 package io.fizeau.core.transport;
 
-/** Why a connection closed. */
+/** The reason why a {@link Connection} closed. */
 public enum CloseReason {
-    /** This end closed it. */
+    /** The connection or its node was closed locally. */
     LOCAL,
-    /** The peer closed it, in an orderly way as far as the transport can tell. */
+    /** The peer closed the connection, in an orderly way as far as the transport can detect. */
     PEER_CLOSED,
-    /** The peer is gone without a word: killed, reset, silent for longer than the liveness time. */
+    /** The peer disappeared: it was killed, reset the connection, or was silent beyond the liveness timeout. */
     PEER_LOST,
-    /** It never opened: nobody listens there, or no answer came within the connect time-out. */
+    /** The connection never opened: there was no listener at the address, or the connect timeout expired. */
     UNREACHABLE,
-    /** What the peer sent is not of this transport's protocol, such as a length beyond the limit. */
+    /** The peer violated the transport's protocol, for example with a message length above the limit. */
     PROTOCOL_ERROR,
-    /** Something failed at this end: the handler threw, or a resource ran out. The error handler was told. */
+    /** The handler threw an exception, or a local resource was exhausted. The error handler was notified. */
     FAILED
 }

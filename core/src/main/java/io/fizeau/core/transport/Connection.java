@@ -1,143 +1,139 @@
 package io.fizeau.core.transport;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
+import io.fizeau.core.settings.ThreadingMode;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A two-way path for messages to one peer; the same type at both ends.
+ * A bidirectional, message-oriented connection to one peer. Client and server use the same type.
  *
- * <p><b>Thread-safety.</b> One thread sends and one thread delivers (polls, and so runs the handler). With
- * {@link Guarantee#CONCURRENT_SEND} they may be two different threads at the same time; without it one thread must do both.
- * The handler may send from inside its callbacks; then the delivering thread is the sending thread. {@link #close()},
- * {@link #state()}, {@link #closeReason()} and the addresses may be used by any thread.
+ * <p><b>Thread safety.</b> At any time, at most one thread sends and at most one thread delivers, that is, polls and
+ * runs the {@link ConnectionHandler}. With {@link Guarantee#CONCURRENT_SEND} these may be two threads that run
+ * concurrently; without it, one thread must do both. A handler may send from its callbacks, which makes the delivering
+ * thread the sending thread. Any thread may call {@link #close()}, {@link #state()}, {@link #closeReason()} and
+ * {@link #remoteAddress()}.
  *
- * <p><b>Hot path.</b> {@link #send}, {@link #flush} and {@link #poll} allocate nothing on the steady path and never throw for an
- * expected outcome.
+ * <p><b>Hot path.</b> {@link #send}, {@link #flush} and {@link #poll} do not allocate in steady state, unless the
+ * transport declares {@link Guarantee#ALLOCATES}. They report expected outcomes, such as back pressure or a closed
+ * connection, by return value and never by exception.
  */
 public interface Connection extends AutoCloseable {
     /**
-     * Hands one message over. When it returns, the caller may use the buffer again: whatever the transport still needs, it has
-     * copied. Does not block, except that a transport with {@link Guarantee#BLOCKING_SEND} may wait for the peer; then
-     * {@link #close()} from another thread ends the wait with {@link SendStatus#CLOSED}.
+     * Offers one message for sending. The message is either accepted whole or not at all. The caller keeps ownership of
+     * the buffer and may reuse it on return, because the transport copies any bytes that it still needs.
      *
-     * @param buffer holds the message.
-     * @param offset where it starts.
-     * @param length its length in bytes; 0 is a message too.
-     * @return {@link SendStatus#ACCEPTED}, or why nothing at all was taken.
+     * <p>This method does not block, unless the transport declares {@link Guarantee#BLOCKING_SEND}. A blocked call
+     * returns {@link SendStatus#CLOSED} when another thread calls {@link #close()}.
+     *
+     * @param buffer the buffer that contains the message.
+     * @param offset the index of the message's first byte.
+     * @param length the message length in bytes, from 0 to {@link #maxMessageBytes()}. An empty message is a valid
+     *     message.
+     * @return {@link SendStatus#ACCEPTED}, or the reason why the message was not accepted.
      */
     SendStatus send(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Pushes on what {@link #send} was allowed to hold back ({@link Sends#GATHERED}), or could not write yet. Called by the
-     * sending thread whenever it goes idle. Does not wait, except with {@link Guarantee#BLOCKING_SEND}.
+     * Writes the messages that {@link #send} has batched ({@link SendMode#BATCHED}) or could not write yet. The sending
+     * thread calls this method whenever it goes idle. It does not block, unless the transport declares
+     * {@link Guarantee#BLOCKING_SEND}.
      *
-     * <p>Flushed is not delivered: each message has left this end once, and one that the network loses is sent again only as long as
-     * the connection is open and driven. {@link #shutdownOutput()} waits for the rest.
+     * <p>Flushing does not imply delivery. A flushed message has been transmitted once; if the network loses it, it is
+     * retransmitted only while the connection is open and is being driven. Use {@link #shutdownOutput()} to wait for
+     * delivery.
      *
-     * <p>What callbacks send may be held back like the rest. Where the caller drives, the thread that polls flushes it, when a
-     * poll found nothing more; where the transport drives, its threads do, when the callbacks for what has come are done.
+     * <p>Messages sent from callbacks may be batched too. On a caller-driven connection, the polling thread flushes
+     * them when a poll finds no more messages. Internal threads flush them after running the callbacks for the messages
+     * received so far.
      *
-     * @return {@link SendStatus#ACCEPTED} if nothing is held back any more; {@link SendStatus#BACK_PRESSURED} if something
-     *     still is, by a full window or buffer: poll, and flush again; else why the connection cannot send.
+     * @return {@link SendStatus#ACCEPTED} if no messages remain buffered; {@link SendStatus#BACK_PRESSURED} if a full
+     *     window or buffer leaves some unwritten, in which case the caller polls and flushes again; otherwise the
+     *     reason why the connection cannot send.
      */
     SendStatus flush();
 
     /**
-     * Half-closes the connection: this end sends no more, and everything it has sent is delivered. Messages of the peer still come.
-     * Called by the sending thread, again and again between polls, until it returns something else than
-     * {@link SendStatus#BACK_PRESSURED}; the caller decides how long, and then calls {@link #close()}.
-     * {@link Connections#closeGracefully} does all of that. Does not wait, except with {@link Guarantee#BLOCKING_SEND}.
+     * Half-closes the connection and reports whether all accepted messages have been delivered. Messages from the peer
+     * continue to arrive.
      *
-     * <p>Delivered means that the peer's end of the transport has every accepted message, and hands it to its handler even if this
-     * end has closed its connection and its node by then. Whether the handler has taken the messages already depends on the transport;
-     * {@code docs/transports.md} tells it for each. Without {@link Guarantee#RELIABLE} it means only that they have left.
+     * <p>The sending thread alternates this method with polling until the result is no longer
+     * {@link SendStatus#BACK_PRESSURED} or its own timeout expires, and then calls {@link #close()}.
+     * {@link Connections#closeGracefully} implements this sequence. This method does not block, unless the transport
+     * declares {@link Guarantee#BLOCKING_SEND}.
      *
-     * <p>After the first call, {@link #send} may refuse messages with {@link SendStatus#CLOSED}, and what it accepts may be lost. A peer
-     * that has read everything may answer by closing, so the connection may end with {@link CloseReason#PEER_CLOSED} before
-     * {@link #close()}.
+     * <p>A message counts as delivered when the peer's transport holds it and will pass it to its handler even if the
+     * local connection and node are closed first. Whether the handler has already consumed it depends on the transport;
+     * see {@code docs/transports.md}. Without {@link Guarantee#RELIABLE}, delivered only means transmitted.
      *
-     * @implSpec The default is {@link #flush()}: right where a close discards nothing that was flushed. Override it where a message can
-     *     be lost after it has left.
-     * @return {@link SendStatus#ACCEPTED} if everything was delivered, also when the connection is closed by now;
-     *     {@link SendStatus#BACK_PRESSURED} if not yet; {@link SendStatus#NOT_CONNECTED} before it is open;
-     *     {@link SendStatus#CLOSED} if the connection ended first, and messages may be lost.
+     * <p>After the first call, {@link #send} may return {@link SendStatus#CLOSED}, and messages that it still accepts
+     * may be lost. A peer that has read all messages may respond by closing, so the connection may end with
+     * {@link CloseReason#PEER_CLOSED} before {@link #close()} is called.
+     *
+     * @implSpec The default implementation calls {@link #flush()}, which is correct if closing never discards flushed
+     *     messages. Override it if a message can be lost after its transmission.
+     * @return {@link SendStatus#ACCEPTED} if all messages were delivered, even if the connection has since closed;
+     *     {@link SendStatus#BACK_PRESSURED} if delivery is incomplete; {@link SendStatus#NOT_CONNECTED} if the
+     *     connection is not open yet; {@link SendStatus#CLOSED} if the connection closed first, in which case messages
+     *     may be lost.
      */
     default SendStatus shutdownOutput() {
         return flush();
     }
 
     /**
-     * Looks for messages on this connection and delivers them to its handler; what other connections and timers need waits for
-     * {@link Node#poll(int)}. Only for a connection that is driven by the caller; else it returns 0.
+     * Polls this connection only and delivers received messages to its handler. Timers and other connections are
+     * serviced by {@link Node#poll(int)}. Returns 0 if internal threads drive the connection.
      *
-     * <p>With {@link Guarantee#BLOCKING_DELIVERY} it waits for a message, up to the transport's read time-out, and a close from
-     * another thread ends the wait. It does not wait if a message was there and the handler said {@link Delivery#RETRY}.
+     * <p>With {@link Guarantee#BLOCKING_DELIVERY}, this method blocks until a message arrives, the transport's read
+     * timeout expires, or another thread closes the connection. It does not block if a message is available and the
+     * handler returns {@link Delivery#RETRY}.
      *
-     * @param limit how many messages to deliver at the most, at least 1.
-     * @return how many were consumed; 0 if there were none, the handler said {@link Delivery#RETRY}, or the connection is not
-     *     open.
+     * @param limit the max number of messages to deliver, at least 1.
+     * @return the number of messages consumed; 0 if none was available, the handler returned {@link Delivery#RETRY}, or
+     *     the connection is not open.
      */
     int poll(int limit);
 
-    /**
-     * How far its life has come.
-     *
-     * @return the state, which only moves forward.
-     */
+    /** Returns the lifecycle state. A connection never returns to an earlier state. */
     ConnectionState state();
 
-    /**
-     * Why it closed.
-     *
-     * @return the reason, or null until {@link #state()} is {@link ConnectionState#CLOSED}.
-     */
+    /** Returns the close reason, or null until {@link #state()} is {@link ConnectionState#CLOSED}. */
     @Nullable
     CloseReason closeReason();
 
-    /**
-     * Whose threads drive it.
-     *
-     * @return if {@link Driving#CALLER}, this connection or its node has to be polled.
-     */
-    Driving driving();
+    /** Returns the threading mode. With {@link ThreadingMode#CALLER}, the caller must poll this connection or its node. */
+    ThreadingMode threadingMode();
 
-    /**
-     * The longest message that {@link #send} takes.
-     *
-     * @return bytes, the same at both ends and for the whole life.
-     */
+    /** Returns the max message length in bytes that {@link #send} accepts. It is constant and equal for both peers. */
     int maxMessageBytes();
 
     /**
-     * The peer, as far as this transport can tell; for logs and messages.
-     *
-     * @return its address, or the address that was connected to.
+     * Returns the peer's address if the transport knows it, otherwise the address passed to {@link Node#connect}.
+     * Intended for logs and error messages.
      */
     Address remoteAddress();
 
     /**
-     * Keeps something of the user's with this connection, for its handler to find without a look-up. Used by one party only:
-     * whoever made the handler.
+     * Attaches an object to this connection, so that the handler can find its per-connection state without a lookup.
+     * Only the owner of the handler may use the attachment.
      *
-     * @param attachment anything, or null to forget it.
+     * @param attachment the object, or null to clear the attachment.
      */
     void attach(@Nullable Object attachment);
 
-    /**
-     * What was attached last.
-     *
-     * @return the attachment, or null.
-     */
+    /** Returns the object last passed to {@link #attach}, or null if there is none. */
     @Nullable
     Object attachment();
 
     /**
-     * Closes it at once. Any thread may do so; a thread that waits in {@link #send} or {@link #poll} is woken. What was accepted and
-     * not yet delivered may be lost: {@link Connections#closeGracefully} delivers it first. The handler gets
-     * {@link CloseReason#LOCAL}, the peer learns of it within its liveness time. Idempotent.
+     * Closes the connection immediately and wakes any thread that is blocked in {@link #send} or {@link #poll}.
+     * Idempotent and thread-safe.
+     *
+     * <p>Accepted messages that have not been delivered may be lost; use {@link Connections#closeGracefully} to deliver
+     * them first. The handler receives {@link CloseReason#LOCAL}. With {@link Guarantee#CONNECTED}, the peer detects
+     * the close within {@link Guarantees#livenessNs()}.
      */
     @Override
     void close();

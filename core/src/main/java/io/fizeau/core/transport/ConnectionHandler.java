@@ -3,36 +3,44 @@ package io.fizeau.core.transport;
 import org.agrona.DirectBuffer;
 
 /**
- * What a transport calls. For one connection the calls never overlap: {@link #onOpen} first, if it opens at all, then
- * messages, and {@link #onClosed} once and last. They come on the thread that drives the connection; a local close may report
- * itself on the closing thread, and a close from inside a callback may report itself before that callback has returned.
+ * The callbacks through which a transport delivers messages and lifecycle events.
  *
- * <p>A callback may send on its connection, and may close it. It must not block, poll, or close the node, and must be quick:
- * what it takes is part of every latency. If it throws, the exception goes to the node's error handler and the connection
- * closes with {@link CloseReason#FAILED}; other connections live on.
+ * <p><b>Ordering.</b> The callbacks of one connection never run concurrently. {@link #onOpen} is called first, unless
+ * the connection fails to open, then {@link #onMessage} for each message, and finally {@link #onClosed}, exactly once.
+ *
+ * <p><b>Threading.</b> Callbacks run on the thread that drives the connection. After a local close, {@link #onClosed}
+ * may run on the closing thread. If a callback closes the connection, {@link #onClosed} may run before that callback
+ * returns.
+ *
+ * <p><b>Restrictions.</b> A callback may send on its connection and may close it. It must not block, poll, or close the
+ * node. It should return quickly, because its run time is part of every measured latency.
+ *
+ * <p><b>Errors.</b> If a callback throws, the exception is passed to the node's error handler and the connection closes
+ * with {@link CloseReason#FAILED}. Other connections are not affected.
  */
 @FunctionalInterface
 public interface ConnectionHandler {
     /**
-     * A message has come.
+     * Handles a received message.
      *
-     * @param connection where it came from; an answer goes out by its {@code send}.
-     * @param buffer holds the message, and is valid only until this method returns. Not to be written to.
-     * @param offset where the message starts.
-     * @param length its length in bytes, 0 or more.
-     * @return {@link Delivery#CONSUMED}, or {@link Delivery#RETRY} to get the very same message again on a later poll, before
-     *     any other of this connection.
+     * @param connection the connection that received the message, on which a response can be sent.
+     * @param buffer the buffer that contains the message. It is read-only and valid only until this method returns.
+     * @param offset the index of the message's first byte.
+     * @param length the message length in bytes, which may be 0.
+     * @return {@link Delivery#CONSUMED}, or {@link Delivery#RETRY} to have the same message redelivered by a later
+     *     poll, ahead of all other messages of this connection.
      */
     Delivery onMessage(Connection connection, DirectBuffer buffer, int offset, int length);
 
-    /** The connection is open; it can send. */
+    /** Signals that the connection is open and can send. Does nothing by default. */
     default void onOpen(final Connection connection) {}
 
     /**
-     * The connection is closed, or could not be opened. Called exactly once for each connection.
+     * Signals that the connection has closed or failed to open. Called exactly once per connection. Does nothing by
+     * default.
      *
-     * @param connection the connection; sending on it returns {@link SendStatus#CLOSED}.
-     * @param reason why.
+     * @param connection the connection, on which {@link Connection#send} now returns {@link SendStatus#CLOSED}.
+     * @param reason the cause of the close.
      */
     default void onClosed(final Connection connection, final CloseReason reason) {}
 }

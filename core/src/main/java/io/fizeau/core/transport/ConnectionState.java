@@ -1,11 +1,11 @@
 package io.fizeau.core.transport;
 
-/** How far the life of a connection has come. It only moves forward. */
+/** The lifecycle state of a {@link Connection}. Transitions only go forward, in declaration order. */
 public enum ConnectionState {
-    /** Not open yet: {@link SendStatus#NOT_CONNECTED}. */
+    /** The connection is not open yet. Sending returns {@link SendStatus#NOT_CONNECTED}. */
     CONNECTING,
-    /** Messages flow. */
+    /** The connection can send and receive messages. */
     OPEN,
-    /** Over: {@link SendStatus#CLOSED}. */
+    /** The connection has closed or failed to open. Sending returns {@link SendStatus#CLOSED}. */
     CLOSED
 }

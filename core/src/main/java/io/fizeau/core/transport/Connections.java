@@ -1,11 +1,12 @@
 package io.fizeau.core.transport;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Conveniences over connections, for set-up code that may wait. */
+/** Blocking utilities that open and close a {@link Connection}. Intended for setup and teardown, not the hot path. */
 public final class Connections {
     private static final long PARK_NS = 50_000;
     private static final int POLL_LIMIT = 64;
@@ -13,13 +14,13 @@ public final class Connections {
     private Connections() {}
 
     /**
-     * Waits until a connection is open; polls its node while waiting, where the caller drives it.
+     * Blocks until a connection is open, and polls its node meanwhile if the connection is caller-driven.
      *
-     * @param node the node that {@code connection} came from; the calling thread must be the one that may poll it.
-     * @param connection a connection from {@link Node#connect}.
-     * @param timeout how long to wait.
-     * @throws TransportException if it closed instead (the message says why), the time ran out, or the thread was interrupted;
-     *     the connection is closed then.
+     * @param node the node that created {@code connection}. The calling thread must be allowed to poll it.
+     * @param connection a connection returned by {@link Node#connect}.
+     * @param timeout the max time to wait.
+     * @throws TransportException if the connection closes, the timeout expires, or the thread is interrupted. The
+     *     connection is closed in each case.
      */
     public static void awaitOpen(final Node node, final Connection connection, final Duration timeout) {
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
@@ -27,31 +28,33 @@ public final class Connections {
             if (System.nanoTime() - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
                 connection.close();
                 throw new TransportException(
-                        TransportException.NextStep.RETRY,
+                        NextStep.RETRY,
                         "no connection to " + connection.remoteAddress().text() + " within " + timeout.toMillis()
                                 + " ms");
             }
-            if (connection.driving() == Driving.OWN || node.poll(1) == 0) {
+            if (connection.threadingMode() == ThreadingMode.INTERNAL || node.poll(1) == 0) {
                 LockSupport.parkNanos(PARK_NS);
             }
         }
         if (connection.state() == ConnectionState.CLOSED) {
             throw new TransportException(
-                    TransportException.NextStep.RETRY,
+                    NextStep.RETRY,
                     "cannot connect to " + connection.remoteAddress().text() + ": " + connection.closeReason());
         }
     }
 
     /**
-     * Closes a connection after everything that was sent on it was delivered, or after a time-out. Half-closes it
-     * ({@link Connection#shutdownOutput()}) and waits; where the caller drives, it polls node and connection meanwhile, so messages of the
-     * peer still reach the handler. A poll that waits for messages may prolong the time-out by the transport's read time-out.
+     * Closes a connection after all accepted messages have been delivered or a timeout has expired.
      *
-     * @param node the node that {@code connection} belongs to; the calling thread must be the one that may poll it and send.
-     * @param connection an open connection; it is closed when this returns.
-     * @param timeout how long to wait for the delivery.
-     * @return true if everything was delivered; false if the time ran out, the connection ended first or the thread was interrupted:
-     *     then messages may be lost.
+     * <p>This method half-closes the connection with {@link Connection#shutdownOutput()} and blocks. If the connection
+     * is caller-driven, it polls the node and the connection meanwhile, so the handler still receives messages from the
+     * peer. A blocking poll can extend the wait by the transport's read timeout.
+     *
+     * @param node the node that owns {@code connection}. The calling thread must be allowed to poll it and to send.
+     * @param connection an open connection, which is closed on return.
+     * @param timeout the max time to wait for delivery.
+     * @return true if all messages were delivered; false if the timeout expired, the connection closed first, or the
+     *     thread was interrupted, in which case messages may be lost.
      */
     public static boolean closeGracefully(final Node node, final Connection connection, final Duration timeout) {
         final long startNs = System.nanoTime();
@@ -59,7 +62,8 @@ public final class Connections {
         while (status == SendStatus.BACK_PRESSURED
                 && System.nanoTime() - startNs < timeout.toNanos()
                 && !Thread.currentThread().isInterrupted()) {
-            if (connection.driving() == Driving.OWN || node.poll(POLL_LIMIT) + connection.poll(POLL_LIMIT) == 0) {
+            if (connection.threadingMode() == ThreadingMode.INTERNAL
+                    || node.poll(POLL_LIMIT) + connection.poll(POLL_LIMIT) == 0) {
                 LockSupport.parkNanos(PARK_NS);
             }
             status = connection.shutdownOutput();

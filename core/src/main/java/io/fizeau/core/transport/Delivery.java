@@ -1,12 +1,13 @@
 package io.fizeau.core.transport;
 
-/** What became of a message that was delivered to a handler. */
+/** The action that a transport takes after {@link ConnectionHandler#onMessage} returns. */
 public enum Delivery {
-    /** The handler is done with it. */
+    /** The handler has consumed the message. The transport advances to the next one. */
     CONSUMED,
     /**
-     * The handler cannot take it now, for instance because its answer was back-pressured. The transport stops reading this
-     * connection and delivers the same message again on a later poll. So an echo neither drops nor deadlocks.
+     * The handler cannot consume the message yet, for example because its response was back-pressured. The transport
+     * stops reading from this connection and redelivers the message on a later poll. This lets an echo handler
+     * propagate back pressure without dropping messages or deadlocking.
      */
     RETRY
 }

@@ -1,49 +1,57 @@
 package io.fizeau.core.transport;
 
 /**
- * One thing a transport can promise. The conformance kit tests each for those that promise it; the tables show them; the choice
- * of a transport is made by them.
+ * A property that a transport declares in its {@link Guarantees}. Most constants are guarantees, which the TCK verifies
+ * for each transport that declares them. The others describe behaviour that matters when results are compared. Reports
+ * show both kinds, and transport selection uses them.
  */
 public enum Guarantee {
-    /** Every accepted message is delivered exactly once, as long as the connection lives. */
+    /** Every accepted message is delivered exactly once, as long as the connection stays open. */
     RELIABLE("reliable"),
     /** Messages are delivered in the order in which they were sent. */
     ORDERED("ordered"),
-    /** A message arrives whole and alone, with the length it was sent with. */
+    /** Message boundaries are preserved: messages are neither split nor coalesced on delivery. */
     KEEPS_BOUNDARIES("boundaries"),
-    /** Both ends learn, within {@link Guarantees#livenessNs()}, that the other has closed or died, and that nobody was there. */
+    /** Each side detects within {@link Guarantees#livenessNs()} that its peer has closed, died or is unreachable. */
     CONNECTED("connected"),
-    /** Both ends may send at any time, without waiting for their turn. */
+    /** Full duplex: either side may send at any time, without request-response alternation. */
     DUPLEX("duplex"),
-    /** A receiver that does not read makes the sender wait or see back-pressure, with memory bounded at both ends. */
+    /** A receiver that stops reading blocks or back-pressures the sender. Memory use is bounded on both sides. */
     FLOW_CONTROLLED("flow-controlled"),
-    /** Nobody on the way can read the messages. */
+    /** Messages are confidential: an on-path observer cannot read them. */
     ENCRYPTED("encrypted"),
-    /** A message that was altered or made up on the way is never delivered. */
+    /** A message that was modified or forged in transit is never delivered. */
     AUTHENTICATED("authenticated"),
-    /** The two ends may be two processes. */
+    /** Client and server may run in different processes. */
     CROSSES_PROCESSES("cross-process"),
-    /** The two ends may be two hosts. */
+    /** Client and server may run on different hosts. */
     CROSSES_HOSTS("cross-host"),
-    /** {@link Connection#poll(int)} or {@link Node#poll(int)} sleeps until something comes: compare with its like only. */
+    /**
+     * {@link Connection#poll(int)} or {@link Node#poll(int)} blocks until data arrives. Results are comparable only
+     * with those of other transports that block.
+     */
     BLOCKING_DELIVERY("blocking-delivery"),
-    /** {@link Connection#send} may wait for the peer, where others return {@link SendStatus#BACK_PRESSURED}. */
+    /** {@link Connection#send} may block on the peer instead of returning {@link SendStatus#BACK_PRESSURED}. */
     BLOCKING_SEND("blocking-send"),
-    /** Connections of a caller-driven node are each polled by their own thread, and {@link Node#poll(int)} delivers nothing. */
+    /**
+     * Each connection of a caller-driven node is polled by its own thread. {@link Node#poll(int)} delivers no messages.
+     */
     POLLED_PER_CONNECTION("polled-per-connection"),
     /**
-     * One thread may send on a connection while another delivers. Where the transport's own threads drive it and this is not
-     * promised, only callbacks may send.
+     * One thread may send on a connection while another delivers. Without this guarantee, a connection that is driven
+     * by internal threads may send only from its callbacks.
      */
     CONCURRENT_SEND("concurrent-send"),
     /**
-     * A poll only takes what threads of a library have received, and these sleep while nothing comes: each message waits until one of them
-     * wakes. Compare with its like only.
+     * Library threads receive the messages and hand them off to the polling thread. They block when idle, so each
+     * latency includes a thread wake-up. Results are comparable only with those of similar transports.
      */
     LIBRARY_THREADS("library-threads"),
-    /** A peer that does not speak the protocol is disconnected, and counted by {@link Listener#rejectedCount()}. */
+    /** A peer that violates the protocol is disconnected and counted in {@link Listener#rejectedCount()}. */
     REJECTS_GARBAGE("rejects-garbage"),
-    /** Each message leaves some garbage, bounded and in the docs, because a library below (a cipher, an HTTP server) allocates. */
+    /**
+     * An underlying library, such as a cipher or an HTTP server, allocates a bounded, documented amount per message.
+     */
     ALLOCATES("allocates");
 
     private final String label;
@@ -52,11 +60,7 @@ public enum Guarantee {
         this.label = label;
     }
 
-    /**
-     * Its name in tables and files.
-     *
-     * @return lower-case letters and dashes.
-     */
+    /** Returns the name used in reports and result files, which consists of lower-case letters and hyphens. */
     public String label() {
         return label;
     }

@@ -8,15 +8,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What a transport promises with given settings. Immutable and thread-safe.
+ * The guarantees and limits of a transport with specific settings. Immutable.
  *
- * @param all the promises.
- * @param livenessNs with {@link Guarantee#CONNECTED}, the longest time, in nanoseconds, until an end that is driven learns that
- *     its peer has closed or died; else 0.
- * @param maxMessageBytes the longest message that can be sent, at least 1.
+ * @param all the declared guarantees.
+ * @param livenessNs the liveness timeout: the max time in nanoseconds until a node that is being driven detects that a
+ *     peer has closed or died. Positive with {@link Guarantee#CONNECTED}, otherwise 0.
+ * @param maxMessageBytes the max message length, at least 1.
  */
 public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageBytes) {
-    /** Checks that a liveness time is given just when it means something. */
+    /** Validates the limits and stores an unmodifiable copy of the set. */
     public Guarantees {
         all = all.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(all));
         if (all.contains(Guarantee.CONNECTED) != livenessNs > 0) {
@@ -29,66 +29,54 @@ public record Guarantees(Set<Guarantee> all, long livenessNs, int maxMessageByte
     }
 
     /**
-     * Guarantees without a liveness time.
+     * Returns the guarantees of a transport that has no liveness timeout.
      *
-     * @param maxMessageBytes the longest message, in bytes.
-     * @param promises the promises, without {@link Guarantee#CONNECTED}.
+     * @param maxMessageBytes the max message length, at least 1.
+     * @param guarantees the guarantees, which must not include {@link Guarantee#CONNECTED}.
      */
-    public static Guarantees of(final int maxMessageBytes, final Guarantee... promises) {
-        return connected(maxMessageBytes, 0, promises);
+    public static Guarantees of(final int maxMessageBytes, final Guarantee... guarantees) {
+        return connected(maxMessageBytes, 0, guarantees);
     }
 
     /**
-     * Guarantees with a liveness time, and {@link Guarantee#CONNECTED}.
+     * Returns the given guarantees plus {@link Guarantee#CONNECTED}, if the liveness timeout is positive.
      *
-     * @param maxMessageBytes the longest message, in bytes.
-     * @param livenessNs until when a peer's death is noticed, in nanoseconds.
+     * @param maxMessageBytes the max message length, at least 1.
+     * @param livenessNs the max time until the close or death of a peer is detected.
      */
-    public static Guarantees connected(final int maxMessageBytes, final long livenessNs, final Guarantee... promises) {
-        final Set<Guarantee> set = new HashSet<>(Arrays.asList(promises));
+    public static Guarantees connected(
+            final int maxMessageBytes, final long livenessNs, final Guarantee... guarantees) {
+        final Set<Guarantee> set = new HashSet<>(Arrays.asList(guarantees));
         if (livenessNs > 0) {
             set.add(Guarantee.CONNECTED);
         }
         return new Guarantees(set, livenessNs, maxMessageBytes);
     }
 
-    /**
-     * Whether something is promised.
-     *
-     * @param guarantee the promise.
-     * @return true if it is.
-     */
+    /** Returns whether the given guarantee is declared. */
     public boolean has(final Guarantee guarantee) {
         return all.contains(guarantee);
     }
 
-    /**
-     * The same with more promised.
-     *
-     * @param more what is added.
-     */
-    public Guarantees with(final Guarantee... more) {
+    /** Returns a copy that also declares the given guarantees. */
+    public Guarantees with(final Guarantee... added) {
         final Set<Guarantee> set = new HashSet<>(all);
-        set.addAll(Arrays.asList(more));
+        set.addAll(Arrays.asList(added));
         return new Guarantees(set, livenessNs, maxMessageBytes);
     }
 
     /**
-     * The same with less promised.
+     * Returns a copy without the given guarantees.
      *
-     * @param fewer what is taken away; not {@link Guarantee#CONNECTED}.
+     * @param removed the guarantees to remove, which must not include {@link Guarantee#CONNECTED}.
      */
-    public Guarantees without(final Guarantee... fewer) {
+    public Guarantees without(final Guarantee... removed) {
         final Set<Guarantee> set = new HashSet<>(all);
-        set.removeAll(Arrays.asList(fewer));
+        set.removeAll(Arrays.asList(removed));
         return new Guarantees(set, livenessNs, maxMessageBytes);
     }
 
-    /**
-     * The same with another longest message.
-     *
-     * @param bytes its length.
-     */
+    /** Returns a copy with the given max message length. */
     public Guarantees withMaxMessageBytes(final int bytes) {
         return new Guarantees(all, livenessNs, bytes);
     }

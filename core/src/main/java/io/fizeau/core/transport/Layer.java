@@ -5,67 +5,59 @@ import io.fizeau.core.settings.Settings;
 import java.util.List;
 
 /**
- * Something put around a transport's messages: a checksum, a seal, a compression. {@code tcp-nio+crc32c} is the layer
- * {@code crc32c} around the transport {@code tcp-nio}; several apply in the order written, the last one outermost.
+ * A decorator that adds a function, such as a checksum, encryption or compression, to any transport.
  *
- * <p>Layers are found by {@link java.util.ServiceLoader}, as transports are, and like them hold no state themselves.
+ * <p>The spec {@code tcp-nio+crc32c} applies the layer {@code crc32c} to the transport {@code tcp-nio}. Layers are
+ * applied from left to right, so the last one is closest to the application.
  *
- * @implSpec Keep state per connection, never per layer or node, because connections are driven by different threads. Pass on
- *     every return code and every callback of the node below. Whoever only turns one message into another, and back,
- *     implements {@link io.fizeau.core.layer.TransformLayer} and writes nothing but that.
+ * <p>Like a {@link Transport}, a layer is stateless and is discovered by {@link java.util.ServiceLoader}.
+ *
+ * @implSpec Keep mutable state per connection, never per layer or node, because different threads may drive different
+ *     connections. Propagate every return code and callback of the underlying node. A layer that only encodes and
+ *     decodes individual messages should implement {@link io.fizeau.core.layer.TransformLayer}, which provides the
+ *     rest.
  */
 public interface Layer {
     /**
-     * Its name in spec strings.
-     *
-     * @return lower-case letters, digits and dashes, starting with a letter, unique among all layers.
+     * Returns the name used in specs. It starts with a letter, consists of lower-case letters, digits and hyphens, and
+     * is unique among layers.
      */
     String name();
 
-    /**
-     * What it is, for {@code fizeau list}.
-     *
-     * @return one phrase without a full stop.
-     */
+    /** Returns the description shown by {@code fizeau list}: one phrase without a full stop. */
     String description();
 
-    /**
-     * The options it has.
-     *
-     * @return the options, with names that differ.
-     */
+    /** Returns the layer's options, which must have distinct names. The default is none. */
     default List<Option<?>> options() {
         return List.of();
     }
 
     /**
-     * What is promised with this layer around something that promises {@code below}.
+     * Returns the guarantees of the stack with this layer applied. The max message length must be reduced by the
+     * layer's worst-case overhead.
      *
      * @param settings values for {@link #options()}.
-     * @param below the guarantees of what it is put around.
-     * @return those, with what the layer adds, and the largest message lowered by the layer's worst expansion.
+     * @param below the guarantees of the underlying stack.
      */
     Guarantees guarantees(Settings settings, Guarantees below);
 
     /**
-     * Whose threads can drive a transport with this layer around it.
+     * Returns the threading modes of the stack with this layer applied. The default is those of the underlying stack.
      *
      * @param settings values for {@link #options()}.
-     * @param below the ways that the transport offers.
-     * @return the same, unless overridden.
+     * @param below the threading modes of the underlying stack.
      */
-    default DrivingSupport driving(final Settings settings, final DrivingSupport below) {
+    default ThreadingSupport threadingSupport(final Settings settings, final ThreadingSupport below) {
         return below;
     }
 
     /**
-     * Whether it can work on this host and this JVM.
+     * Checks whether the layer can run on this host and JVM. By default it is always available.
      *
      * @param settings values for {@link #options()}.
-     * @return that it is available, or the reason why not.
      */
     default Availability availability(final Settings settings) {
-        return Availability.yes();
+        return Availability.available();
     }
 
     /**
@@ -81,14 +73,15 @@ public interface Layer {
     }
 
     /**
-     * Puts this layer around a node.
+     * Wraps a node in this layer.
      *
      * @param settings values for {@link #options()}.
-     * @param promised the guarantees of what it is put around.
-     * @param below an open node, which the returned one owns from now on and closes.
-     * @param context the node's name, where its threads come from and where its errors go.
-     * @return a node whose connections carry messages through this layer.
-     * @throws io.fizeau.core.error.TransportException if something it needs cannot be had; {@code below} is left open then.
+     * @param guarantees the guarantees of the underlying stack.
+     * @param below the open underlying node. The returned node takes ownership of it and closes it.
+     * @param context the node's name, thread factory and error handler.
+     * @return a node whose connections pass all messages through this layer.
+     * @throws io.fizeau.core.error.TransportException if a required resource is unavailable. {@code below} remains
+     *     open.
      */
-    Node wrap(Settings settings, Guarantees promised, Node below, NodeContext context);
+    Node wrap(Settings settings, Guarantees guarantees, Node below, NodeContext context);
 }

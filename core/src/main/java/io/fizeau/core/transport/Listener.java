@@ -1,51 +1,41 @@
 package io.fizeau.core.transport;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 
-/** A place at which a node accepts connections. All methods may be called by any thread. */
+/** A bound address at which a {@link Node} accepts connections. Thread-safe. */
 public interface Listener extends AutoCloseable {
-    /**
-     * Where peers connect to; with the port that was taken, if port 0 was asked for.
-     *
-     * @return an address for {@link Node#connect}.
-     */
+    /** Returns the address to pass to {@link Node#connect}. If port 0 was requested, it contains the bound port. */
     Address address();
 
     /**
-     * Whose threads accept here and drive the accepted connections.
-     *
-     * @return if {@link Driving#CALLER}, the node has to be polled.
+     * Returns the threading mode of this listener and of the connections that it accepts. With {@link ThreadingMode#CALLER},
+     * the caller must poll the node.
      */
-    Driving driving();
+    ThreadingMode threadingMode();
 
-    /**
-     * How many connections were accepted since the start.
-     *
-     * @return a count that never falls.
-     */
+    /** Returns the total number of accepted connections. */
     long acceptedCount();
 
     /**
-     * How many were closed because what the peer sent is not of this transport's protocol: garbage, or a length beyond the
-     * limit. Those count too that took too long to go on, or needed more memory than is left for all connections. Such a
-     * peer costs only its own connection, and is counted before it can see that it was closed.
+     * Returns the total number of connections that were closed because the peer violated the protocol, stalled beyond a
+     * timeout, or exceeded the memory budget shared by all connections. Malformed data and a length above the limit are
+     * protocol violations.
      *
-     * @return a count that never falls.
+     * <p>A rejection affects only that peer's connection, and is counted before the peer can observe the close.
      */
     long rejectedCount();
 
     /**
-     * How many messages a layer dropped although the connection lives on: altered, made up or repeated ones, on a transport that is
-     * not {@link Guarantee#RELIABLE}, where anybody can send a datagram and the network repeats one now and then.
-     *
-     * @return a count that never falls; 0 unless overridden.
+     * Returns the total number of modified, forged or replayed messages that a layer dropped without closing the
+     * connection. This applies to transports without {@link Guarantee#RELIABLE}, where any host can inject a datagram
+     * and the network can duplicate one. The default is 0.
      */
     default long droppedCount() {
         return 0;
     }
 
-    /** Stops accepting. Connections that were accepted live on until they or the node are closed. Idempotent. */
+    /** Stops accepting connections. Accepted connections stay open until they or the node are closed. Idempotent. */
     @Override
     void close();
 }

@@ -2,69 +2,75 @@ package io.fizeau.core.transport;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 
 /**
- * One process's end of a transport. It owns what its connections share: the selector, the media driver, the TLS context, the
- * threads. So a thousand connections are one selector and one driver, and a member of a consensus group, which is client and
- * server to its peers at once, is one node.
+ * An open instance of a {@link Transport} in one process, which creates listeners and connections.
  *
- * <p><b>Driving.</b> At an end that is driven by the caller ({@link Driving#CALLER}) nothing happens unless the caller polls:
- * {@link #poll(int)} does everything the node has to do (accepts, connects, timers, acknowledgements, messages) and is called
- * at least every 100 ms; {@link Connection#poll(int)} looks for messages on one connection only and is the fastest way to wait
- * for one. At an end that the transport drives itself ({@link Driving#OWN}), its threads do all of it, and polling returns 0.
+ * <p>A node owns the resources that its connections share, such as a selector, a media driver, a TLS context or
+ * threads. It can act as client and server at the same time, as a node of a consensus cluster does.
  *
- * <p><b>Thread-safety.</b> {@link #close()} may be called by any thread at any time, also while another one is in a poll. All
- * else that the caller drives (poll, connect, listen, and the polls of the node's connections) is done by one thread at a
- * time; transports that promise {@link Guarantee#POLLED_PER_CONNECTION} let each connection be polled by a thread of its own.
- * At an end driven by the transport, connect and listen may be called by any thread. A callback must not call {@code poll},
- * {@code listen}, or {@code close} on its node.
+ * <p><b>Threading modes.</b> With {@link ThreadingMode#CALLER}, the node makes progress only when it is polled.
+ * {@link #poll(int)} runs the full duty cycle (accepts, connects, timers, acknowledgements and message delivery) and
+ * must be called at least every 100 ms. {@link Connection#poll(int)} checks a single connection and is the
+ * lowest-latency way to wait for a message. With {@link ThreadingMode#INTERNAL}, the transport's internal threads do all of this
+ * work, and polling returns 0.
+ *
+ * <p><b>Thread safety.</b> Any thread may call {@link #close()} at any time, even during a poll. In caller-driven mode,
+ * only one thread at a time may call {@code poll}, {@code connect} or {@code listen}, or poll the node's connections.
+ * As an exception, {@link Guarantee#POLLED_PER_CONNECTION} allows one polling thread per connection. With internal
+ * threads, any thread may call {@code connect} and {@code listen}. A callback must not call {@code poll},
+ * {@code listen} or {@code close} on its node.
  */
 public interface Node extends AutoCloseable {
     /**
-     * Starts to listen. When it returns, peers can connect.
+     * Binds a listener to an address. Peers can connect as soon as this method returns.
      *
-     * @param address where; with port 0 a free one is taken, and {@link Listener#address()} tells which.
-     * @param handler gets the callbacks of every connection accepted here, starting with
+     * @param address the local address. Port 0 selects an ephemeral port, which {@link Listener#address()} reports.
+     * @param handler receives the callbacks of all accepted connections, starting with
      *     {@link ConnectionHandler#onOpen(Connection)}.
-     * @throws TransportException if the address is taken, is not ours, or is of a form this transport does not use; the
-     *     message says which.
+     * @throws TransportException if the address is in use, is not local, or has a type that this transport does not
+     *     support.
      */
     Listener listen(Address address, ConnectionHandler handler);
 
     /**
-     * Starts to connect. Returns at once with a connection that is {@link ConnectionState#CONNECTING}, so that an event loop
-     * is not held up; a transport whose delivery blocks may finish connecting, or failing, before it returns. Then either
-     * {@link ConnectionHandler#onOpen(Connection)} or {@link ConnectionHandler#onClosed(Connection, CloseReason)} is called,
-     * within the transport's connect time-out and as long as the node is driven.
-     * {@link Connections#awaitOpen(Node, Connection, java.time.Duration)} waits for either.
+     * Initiates a connection to a listener.
      *
-     * @param address where a peer listens.
-     * @param handler gets the callbacks of this connection.
-     * @return the connection. That nobody is there is no exception: the connection closes with
+     * <p>This method returns a {@link ConnectionState#CONNECTING} connection without blocking, so an event loop may
+     * call it. Only a transport with blocking delivery may complete or fail the attempt before returning. Provided that
+     * the node is being driven, either {@link ConnectionHandler#onOpen(Connection)} or {@link
+     * ConnectionHandler#onClosed(Connection, CloseReason)} is called within the transport's connect timeout. Use {@link
+     * Connections#awaitOpen(Node, Connection, java.time.Duration)} to wait for the outcome.
+     *
+     * @param address the address of the peer's listener.
+     * @param handler receives the callbacks of this connection.
+     * @return the new connection. If the peer cannot be reached, no exception is thrown; the connection closes with
      *     {@link CloseReason#UNREACHABLE}.
-     * @throws TransportException if the address is of a form this transport does not use, or resources run out.
+     * @throws TransportException if this transport does not support the address type, or resources are exhausted.
      */
     Connection connect(Address address, ConnectionHandler handler);
 
     /**
-     * Does what there is to do, for every listener and connection that the caller drives.
+     * Runs one duty cycle for all caller-driven listeners and connections.
      *
-     * <p>Does not block, unless the settings chose to wait in it (as {@code tcp-nio?wait=select} does: then it waits for at most
-     * 100 ms, and {@link #close()} ends the wait). Where connections are {@link Guarantee#POLLED_PER_CONNECTION} this may have
-     * nothing to do; but while a layer's ends still have to agree on something before a connection opens, this polls one such
-     * connection, each in its turn, and waits as {@link Connection#poll(int)} does.
+     * <p>This method does not block, unless the settings select a blocking wait strategy. For example,
+     * {@code tcp-nio?wait=select} blocks for up to 100 ms or until {@link #close()} is called.
      *
-     * @param limit how many messages to deliver at the most, at least 1.
-     * @return how much was done: messages delivered, connections accepted or closed, bytes moved on; 0 if there was nothing,
-     *     and the caller may idle. Always 0 once the node is closed.
+     * <p>With {@link Guarantee#POLLED_PER_CONNECTION}, this method may have no work of its own. While layer handshakes
+     * are pending, however, each call polls one of those connections, round-robin, and blocks as
+     * {@link Connection#poll(int)} does.
+     *
+     * @param limit the max number of messages to deliver, at least 1.
+     * @return the work count, which covers delivered messages, accepted or closed connections, and I/O progress. 0
+     *     means that the caller may idle. A closed node always returns 0.
      */
     int poll(int limit);
 
     /**
-     * Closes all listeners and connections and frees what the node held. Idempotent; ends every wait in another thread; when
-     * it returns, no thread, file, port or shared memory of the node is left. The connections' handlers get
-     * {@link CloseReason#LOCAL}.
+     * Closes all listeners and connections, and wakes any thread that is blocked on them. The handlers receive
+     * {@link CloseReason#LOCAL}. When this method returns, all of the node's threads, files, ports and shared memory
+     * have been released. Idempotent and thread-safe.
      */
     @Override
     void close();

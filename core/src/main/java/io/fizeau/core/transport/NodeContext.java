@@ -5,17 +5,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.ErrorHandler;
 
 /**
- * What a node gets from whoever opens it.
+ * The services that the caller of {@link Transport#open} provides to a {@link Node}.
  *
- * @param name a short name for threads and messages, such as {@code server}.
- * @param threads makes every thread the node runs, so that whoever opened it can name, count and pin them.
- * @param errors is told of every error on the node's own threads and of every exception thrown by a handler. Called by any of
- *     them.
- * @param spec the spec string of the transport with its layers, by which another process can open such a node; empty if it was opened
- *     without one.
+ * @param name a short name for threads and error messages, such as {@code server}.
+ * @param threads the factory for all of the node's threads, which lets the harness name, count and pin them.
+ * @param errors receives the errors of the node's internal threads and the exceptions thrown by handlers. It may be
+ *     called from any of these threads.
+ * @param spec the spec of the transport and its layers, from which another process can open an equivalent node; empty
+ *     if the node was opened without a spec.
  */
 public record NodeContext(String name, ThreadFactory threads, ErrorHandler errors, String spec) {
-    /** A context for a transport that is not opened by its spec string. */
+    /** Creates a context without a spec. */
     public NodeContext(final String name, final ThreadFactory threads, final ErrorHandler errors) {
         this(name, threads, errors, "");
     }
@@ -26,10 +26,10 @@ public record NodeContext(String name, ThreadFactory threads, ErrorHandler error
     }
 
     /**
-     * A context whose threads are daemons named after it.
+     * Returns a context that creates daemon threads named {@code fizeau-<name>-<index>}.
      *
-     * @param name a short name for threads and messages.
-     * @param errors is told of errors.
+     * @param name a short name for threads and error messages.
+     * @param errors the error handler.
      */
     public static NodeContext named(final String name, final ErrorHandler errors) {
         final AtomicInteger count = new AtomicInteger();

@@ -1,15 +1,21 @@
 package io.fizeau.core.transport;
 
-/** What became of a message handed to {@link Connection#send}, or of a {@link Connection#flush}. */
+/**
+ * The result of {@link Connection#send}, {@link Connection#flush} or {@link Connection#shutdownOutput}. A message is
+ * sent only if the result is {@link #ACCEPTED}; there are no partial sends.
+ */
 public enum SendStatus {
-    /** Taken. It is the transport's now, and with {@link Guarantee#RELIABLE} it will arrive unless the connection is lost. */
+    /**
+     * The transport accepted the message. With {@link Guarantee#RELIABLE}, it is delivered unless the connection is
+     * lost.
+     */
     ACCEPTED,
-    /** Nothing was taken: buffers or windows are full. Poll (or let the peer read), then offer it again. */
+    /** A buffer or window is full. Retry after polling, or after the peer has read. */
     BACK_PRESSURED,
-    /** Nothing was taken: the connection is not open yet. */
+    /** The connection is not open yet. */
     NOT_CONNECTED,
-    /** Nothing was taken: the connection is closed for good. */
+    /** The connection is permanently closed. */
     CLOSED,
-    /** Nothing was taken: the message is longer than {@link Connection#maxMessageBytes()}. Offering it again is of no use. */
+    /** The message is longer than {@link Connection#maxMessageBytes()}. A retry cannot succeed. */
     TOO_LONG
 }

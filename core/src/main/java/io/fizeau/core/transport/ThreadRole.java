@@ -7,22 +7,12 @@ package io.fizeau.core.transport;
  * @param kind determines the thread's CPU affinity.
  * @param spins whether a driver or housekeeping thread busy-spins when idle. Workers follow the common option {@code idle}.
  */
-public record ThreadRole(String name, Kind kind, boolean spins) {
+public record ThreadRole(String name, ThreadRoleKind kind, boolean spins) {
     private static final ThreadRole UNDECLARED = worker("worker");
 
-    /** The relation of a thread to the message path. */
-    public enum Kind {
-        /** Sends or delivers messages in place of the caller, as an event loop or a pool thread does. */
-        WORKER,
-        /** Moves messages in parallel with the thread that polls, and needs its own CPU. */
-        DRIVER,
-        /** Handles no messages. */
-        HOUSEKEEPING
-    }
-
-    /** Returns a role of kind {@link Kind#WORKER}. */
+    /** Returns a role of kind {@link ThreadRoleKind#WORKER}. */
     public static ThreadRole worker(final String name) {
-        return new ThreadRole(name, Kind.WORKER, false);
+        return new ThreadRole(name, ThreadRoleKind.WORKER, false);
     }
 
     /** Returns the role of a task that a context's thread factory received. A task without a declared role is a worker. */

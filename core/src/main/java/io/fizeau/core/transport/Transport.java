@@ -9,100 +9,94 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A way of carrying messages between processes, seen from outside: its name, its options, what it promises, and the door
- * through which a {@link Node} of it is opened.
+ * The service provider interface for a message transport: its name, options and guarantees, and a factory for its
+ * {@link Node nodes}.
  *
- * <p>This is the interface to implement in order to have a transport of one's own measured. One interface covers both ends:
- * the node that listens and the node that connects come from the same {@code open}. The conformance kit (class
- * {@code TransportConformance} in core's {@code tck} jar) says whether an implementation keeps what it promises; numbers
- * count only for those that do.
+ * <p>To benchmark a transport, implement this interface and list the class in {@code
+ * META-INF/services/io.fizeau.core.transport.Transport}, in a jar on the class path, where
+ * {@link java.util.ServiceLoader} finds it. Client and server nodes are both created by {@link #open}.
  *
- * <p>A transport is found by {@link java.util.ServiceLoader}: put the class name into
- * {@code META-INF/services/io.fizeau.core.transport.Transport} of a jar on the class path.
+ * <p>The TCK ({@code TransportConformance} in the {@code tck} jar of the core module) verifies that an implementation
+ * meets the guarantees that it declares. Benchmark results are meaningful only for transports that pass it.
  *
- * <p><b>Thread-safety.</b> A transport is stateless; every method may be called by any thread at any time. All state lives in
- * the nodes.
+ * <p><b>Thread safety.</b> A transport is stateless, so any thread may call any method at any time. All mutable state
+ * belongs to the nodes.
  *
- * @implSpec A public class with a public constructor without parameters. The constructor must not fail, start threads or open
- *     anything: whatever may be missing on a host is told by {@link #availability(Settings)}.
+ * @implSpec An implementation must be a public class with a public no-argument constructor. The constructor must not
+ *     fail, start threads or acquire resources. Report missing prerequisites through {@link #availability(Settings)}.
  */
 public interface Transport {
     /**
-     * Its name in spec strings, tables and results.
-     *
-     * @return lower-case letters, digits and dashes, starting with a letter, unique among all transports.
+     * Returns the name used in specs, reports and results. It starts with a letter, consists of lower-case letters,
+     * digits and hyphens, and is unique among transports.
      */
     String name();
 
     /**
-     * What it is, for {@code fizeau list}.
-     *
-     * @return one phrase without a full stop, of at most about 80 characters.
+     * Returns the description shown by {@code fizeau list}: one phrase of up to about 80 characters, without a full
+     * stop.
      */
     String description();
 
     /**
-     * The options it has beside those that all transports have ({@link CommonOptions}).
-     *
-     * @return the options, with names that differ from each other and from the common ones.
+     * Returns the transport-specific options. Their names must differ from each other and from those of the
+     * {@link CommonOptions}. The default is none.
      */
     default List<Option<?>> options() {
         return List.of();
     }
 
     /**
-     * What a node opened with these settings promises. The kit, the tables and the choice of a transport rely on it.
+     * Returns the guarantees of a node that is opened with these settings. The TCK, the reports and transport selection
+     * rely on them. Equal settings must yield equal guarantees.
      *
      * @param settings values for {@link #options()} and the common options.
-     * @return the guarantees, the same for the same settings.
      */
     Guarantees guarantees(Settings settings);
 
     /**
-     * Whose threads can drive it, at each end.
+     * Returns the supported threading modes of the server side and the client side.
      *
      * @param settings values for {@link #options()} and the common options.
-     * @return the ways that are offered.
      */
-    DrivingSupport driving(Settings settings);
+    ThreadingSupport threadingSupport(Settings settings);
 
     /**
-     * Whether it can run on this host and this JVM. Cheap, without side effects, and never an exception: what
-     * {@code fizeau list} shows and what a test is skipped by.
+     * Checks whether the transport can run on this host and JVM. {@code fizeau list} shows the result, and tests are
+     * skipped if the transport is unavailable.
      *
+     * @implSpec The check must be cheap and free of side effects, and must not throw. The default implementation
+     *     reports that the transport is available.
      * @param settings values for {@link #options()} and the common options.
-     * @return that it is available, or the reason why not and what would change it.
      */
     default Availability availability(final Settings settings) {
-        return Availability.yes();
+        return Availability.available();
     }
 
     /**
-     * An address on this host, reached from this host only, at which a node can listen although others do already: port 0, or
-     * a name made anew at each call.
+     * Returns an address for {@link Node#listen} that is reachable only from this host and does not conflict with other
+     * listeners, such as port 0 on the loopback interface or a name that is unique to each call.
      *
      * @param settings values for {@link #options()} and the common options.
-     * @return an address for {@link Node#listen}.
      */
     Address loopbackAddress(Settings settings);
 
     /**
-     * Whether its messages leave in datagrams (UDP) that a host drops, without a word to either end's program, when a buffer is full. A run
-     * in which that happened is marked.
-     *
-     * @return false unless overridden.
+     * Returns whether the transport sends UDP datagrams, which the kernel drops silently when a buffer is full. The
+     * harness flags runs in which such drops occur. The default is false.
      */
     default boolean sendsDatagrams() {
         return false;
     }
 
     /**
-     * The transport that this one is with security put around it, so that a run can tell what the security costs: what {@code tcp-nio} is
-     * to a TLS over the same loop.
+     * Returns the spec of this transport's plaintext equivalent, which is the baseline for measuring the cost of
+     * security. For example, {@code tcp-nio} is the baseline for TLS on the same event loop.
      *
      * @param settings values for {@link #options()} and the common options.
-     * @return its name, with those options that it must have in place of the user's ({@code http1?tls=false}); other options of the user are
-     *     carried over where it has them. Empty, as here, if there is no such security in this transport.
+     * @return the baseline's name, with the options that must override the user's ({@code http1?tls=false}). The user's
+     *     other options are carried over if the baseline supports them. The default is empty, for a transport without
+     *     built-in security.
      */
     default Optional<String> withoutSecurity(final Settings settings) {
         return Optional.empty();
@@ -121,13 +115,13 @@ public interface Transport {
     }
 
     /**
-     * Opens one process's end of this transport. Starts what connections share (a driver, a selector, threads); may block for
-     * as long as that takes, but for at most some seconds.
+     * Opens a node and starts the resources that its connections share, such as a media driver, a selector or threads.
+     * This method may block while they start, but for no more than a few seconds.
      *
      * @param settings values for {@link #options()} and the common options.
-     * @param context the node's name, where its threads come from and where its errors go.
-     * @return a new node, which the caller closes.
-     * @throws TransportException if something it needs cannot be had; nothing is left open then.
+     * @param context the node's name, thread factory and error handler.
+     * @return a new node, which the caller must close.
+     * @throws TransportException if a required resource is unavailable. Resources acquired so far are released.
      */
     Node open(Settings settings, NodeContext context);
 }

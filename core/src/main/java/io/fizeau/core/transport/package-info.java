@@ -1,4 +1,11 @@
-/** The interface behind which every transport sits: what it is asked, what it promises, what it calls. */
+/**
+ * The transport service provider interface (SPI).
+ *
+ * <p>A {@link io.fizeau.core.transport.Transport} declares its {@link io.fizeau.core.transport.Guarantees} and opens a
+ * {@link io.fizeau.core.transport.Node}. A node listens and connects. Each {@link io.fizeau.core.transport.Connection}
+ * sends messages, and delivers received messages to a {@link io.fizeau.core.transport.ConnectionHandler}. A
+ * {@link io.fizeau.core.transport.Layer} decorates any transport.
+ */
 @NullMarked
 package io.fizeau.core.transport;
 

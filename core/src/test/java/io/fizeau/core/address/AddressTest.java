@@ -3,6 +3,7 @@ package io.fizeau.core.address;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ final class AddressTest {
                 "aeron:ipc?dir=/dev/shm/x#-5",
                 "memory:1#0"
             })
-    void shouldReadBackWhatItWrites(final String text) {
+    void shouldRoundTripTextForm(final String text) {
         final Address address = Address.parse(text);
 
         assertThat(address.text()).isEqualTo(text);
@@ -31,7 +32,7 @@ final class AddressTest {
     }
 
     @Test
-    void shouldTakeTheBracketsOffAnIpv6Address() {
+    void shouldStripBracketsFromIpv6Address() {
         assertThat(Address.parse("[fe80::1]:80")).isEqualTo(new HostPort("fe80::1", 80));
     }
 
@@ -53,11 +54,10 @@ final class AddressTest {
                 "a b:c#1|channel 'a b:c' must be of the form scheme:rest, without '#' or space",
                 "Aeron:udp#1|channel 'Aeron:udp' must be of the form scheme:rest, without '#' or space",
             })
-    void shouldSayWhatIsWrongWithAnAddress(final String text, final String message) {
+    void shouldRejectMalformedAddress(final String text, final String message) {
         assertThatThrownBy(() -> Address.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class,
-                        e -> assertThat(e.nextStep()).isEqualTo(TransportException.NextStep.STOP))
+                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
                 .hasMessage(message);
     }
 
@@ -77,7 +77,7 @@ final class AddressTest {
     }
 
     @Test
-    void shouldNameAHostThatIsNotKnown() {
+    void shouldReportUnresolvableHost() {
         assertThatThrownBy(() -> new HostPort("no such host", 80).resolve())
                 .isInstanceOf(TransportException.class)
                 .hasMessage("address no such host:80: the host 'no such host' is not known here");

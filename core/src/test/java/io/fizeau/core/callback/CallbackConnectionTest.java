@@ -17,10 +17,10 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 class CallbackConnectionTest {
-    private static final int MESSAGE_BYTES = CallbackConnection.MOST_QUEUED_BYTES / 8;
+    private static final int MESSAGE_BYTES = CallbackConnection.MAX_QUEUED_BYTES / 8;
 
     private final List<String> events = new ArrayList<>();
-    private Delivery answer = Delivery.CONSUMED;
+    private Delivery delivery = Delivery.CONSUMED;
 
     private final CallbackConnection connection = new CallbackConnection(new Handler(), error -> events.add("error")) {
         @Override
@@ -34,13 +34,13 @@ class CallbackConnectionTest {
         }
 
         @Override
-        protected void stopReading() {
+        protected void pauseReading() {
             events.add("stop");
         }
 
         @Override
-        protected void goOnReading() {
-            events.add("go on");
+        protected void resumeReading() {
+            events.add("resume");
         }
 
         @Override
@@ -62,8 +62,8 @@ class CallbackConnectionTest {
 
         @Override
         public Delivery onMessage(Connection from, DirectBuffer buffer, int offset, int length) {
-            events.add(answer + " " + length);
-            return answer;
+            events.add(delivery + " " + length);
+            return delivery;
         }
 
         @Override
@@ -75,11 +75,11 @@ class CallbackConnectionTest {
     @Test
     void shouldCloseInsteadOfQueueingBeyondTheMemoryBudget() {
         MemoryBudget heap = MemoryBudget.ofProcess(false);
-        connection.opened();
+        connection.enqueueOpen();
         byte[] message = new byte[16 << 20];
         long baselineBytes = heap.usedBytes();
         for (long bytes = 0; bytes < Runtime.getRuntime().maxMemory(); bytes += message.length) {
-            connection.received(message);
+            connection.enqueueMessage(message);
         }
         connection.poll(Integer.MAX_VALUE);
 
@@ -89,9 +89,9 @@ class CallbackConnectionTest {
 
     @Test
     void shouldCallTheHandlerInPollsOnly() {
-        connection.opened();
-        connection.received(new byte[3]);
-        connection.ended(CloseReason.PEER_CLOSED);
+        connection.enqueueOpen();
+        connection.enqueueMessage(new byte[3]);
+        connection.enqueueClose(CloseReason.PEER_CLOSED);
         assertThat(events).isEmpty();
 
         assertThat(connection.poll(9)).isEqualTo(3);
@@ -101,13 +101,13 @@ class CallbackConnectionTest {
     }
 
     @Test
-    void shouldDeliverAMessageAgainUntilItIsTaken() {
-        connection.opened();
-        connection.received(new byte[3]);
-        connection.received(new byte[4]);
-        answer = Delivery.RETRY;
+    void shouldRedeliverMessageUntilConsumed() {
+        connection.enqueueOpen();
+        connection.enqueueMessage(new byte[3]);
+        connection.enqueueMessage(new byte[4]);
+        delivery = Delivery.RETRY;
         connection.poll(9);
-        answer = Delivery.CONSUMED;
+        delivery = Delivery.CONSUMED;
 
         connection.poll(9);
 
@@ -115,29 +115,29 @@ class CallbackConnectionTest {
     }
 
     @Test
-    void shouldStopTheLibraryWhileTheQueueIsFull() {
-        connection.opened();
+    void shouldPauseReadingWhileQueueIsFull() {
+        connection.enqueueOpen();
         for (int i = 0; i < 12; i++) {
-            connection.received(new byte[MESSAGE_BYTES]);
+            connection.enqueueMessage(new byte[MESSAGE_BYTES]);
         }
         assertThat(events).containsExactly("stop");
 
-        connection.poll(8); // the opening and seven messages
+        connection.poll(8); // the open event and seven messages
         connection.poll(0);
-        assertThat(events).doesNotContain("go on");
+        assertThat(events).doesNotContain("resume");
         connection.poll(1);
         connection.poll(0);
 
-        assertThat(events).endsWith("go on").containsOnlyOnce("stop");
+        assertThat(events).endsWith("resume").containsOnlyOnce("stop");
     }
 
     @Test
-    void shouldForgetWhatComesAfterTheClose() {
-        connection.opened();
+    void shouldIgnoreEventsAfterClose() {
+        connection.enqueueOpen();
         connection.poll(1);
         connection.close();
-        connection.received(new byte[3]);
-        connection.ended(CloseReason.PEER_CLOSED);
+        connection.enqueueMessage(new byte[3]);
+        connection.enqueueClose(CloseReason.PEER_CLOSED);
 
         assertThat(connection.poll(9)).isZero();
 

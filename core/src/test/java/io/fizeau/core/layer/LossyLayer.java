@@ -8,9 +8,10 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Loses the first messages that come to each end, and promises no better. */
+/** A layer that drops the first messages on each side and removes the guarantees that this violates. */
 final class LossyLayer implements TransformLayer {
-    private static final Option<Integer> LOST = Option.integer("lost", 2, 0, 100, "how many are lost at each end");
+    private static final Option<Integer> LOST =
+            Option.integer("lost", 2, 0, 100, "the number of messages dropped on each side");
 
     @Override
     public String name() {
@@ -19,7 +20,7 @@ final class LossyLayer implements TransformLayer {
 
     @Override
     public String description() {
-        return "loses the first messages";
+        return "drops the first messages";
     }
 
     @Override
@@ -33,15 +34,15 @@ final class LossyLayer implements TransformLayer {
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return 0;
     }
 
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
         final int lost = settings.get(LOST);
-        return isConnecting -> new Transform() {
-            private int left = lost;
+        return isClient -> new Transform() {
+            private int remaining = lost;
 
             @Override
             public int encode(
@@ -51,10 +52,10 @@ final class LossyLayer implements TransformLayer {
             }
 
             @Override
-            public Decoded decode(
+            public DecodeResult decode(
                     final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
                 message.wrap(encoded, offset, length);
-                return left-- > 0 ? Decoded.DROPPED : Decoded.MESSAGE;
+                return remaining-- > 0 ? DecodeResult.DROPPED : DecodeResult.MESSAGE;
             }
         };
     }

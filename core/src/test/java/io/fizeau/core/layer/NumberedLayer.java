@@ -11,8 +11,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Puts a running number before each message and expects it at the other end: a message encoded or decoded once too often, or not
- * often enough, ends the connection. Decodes in place or into a buffer of its own.
+ * A layer that prepends and verifies a sequence number, so that a duplicate or missing encode or decode closes the
+ * connection. It decodes in place or into its own buffer.
  */
 final class NumberedLayer implements TransformLayer {
     static final Option<Boolean> COPIES = Option.flag("copies", false, "whether decode copies");
@@ -24,7 +24,7 @@ final class NumberedLayer implements TransformLayer {
 
     @Override
     public String description() {
-        return "a running number before each message";
+        return "prepends a sequence number to each message";
     }
 
     @Override
@@ -33,19 +33,19 @@ final class NumberedLayer implements TransformLayer {
     }
 
     @Override
-    public Set<Guarantee> adds(final Settings settings) {
-        return Set.of(Guarantee.AUTHENTICATED); // not true, but visible
+    public Set<Guarantee> addedGuarantees(final Settings settings) {
+        return Set.of(Guarantee.AUTHENTICATED); // not true, but lets tests observe the addition
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return Long.BYTES + messageBytes / 100;
     }
 
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
         final boolean copies = settings.get(COPIES);
-        return isConnecting -> new Transform() {
+        return isClient -> new Transform() {
             private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
             private long sent;
             private long received;
@@ -64,10 +64,10 @@ final class NumberedLayer implements TransformLayer {
             }
 
             @Override
-            public Decoded decode(
+            public DecodeResult decode(
                     final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
                 if (length < Long.BYTES || encoded.getLong(offset) != received++) {
-                    return Decoded.REJECTED;
+                    return DecodeResult.REJECTED;
                 }
                 if (copies) {
                     copy.putBytes(0, encoded, offset + Long.BYTES, length - Long.BYTES);
@@ -75,7 +75,7 @@ final class NumberedLayer implements TransformLayer {
                 } else {
                     message.wrap(encoded, offset + Long.BYTES, length - Long.BYTES);
                 }
-                return Decoded.MESSAGE;
+                return DecodeResult.MESSAGE;
             }
         };
     }

@@ -6,7 +6,7 @@ import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import java.util.List;
 
-/** A layer whose transform has state keeps what the transport below promises, decoding in place and not. */
+/** Runs the TCK on a stateful transform, with both in-place and copying decodes. */
 final class NumberedLayerConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -9,14 +9,13 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Two words open a connection: 1 from the end that connects, 2 from the other one. After that, messages travel behind a byte 0. */
+/**
+ * A layer with a two-message handshake: the client sends 1 and the server responds with 2. Application messages then
+ * carry the prefix byte 0.
+ */
 final class PasswordLayer implements TransformLayer {
     private static final Option<Duration> TIMEOUT = Option.duration(
-            "timeout",
-            Duration.ofSeconds(20),
-            Duration.ofMillis(1),
-            Duration.ofSeconds(20),
-            "how long opening may take");
+            "timeout", Duration.ofSeconds(20), Duration.ofMillis(1), Duration.ofSeconds(20), "the handshake timeout");
     private static final byte MESSAGE = 0;
     private static final byte NOISE = 9;
 
@@ -27,7 +26,7 @@ final class PasswordLayer implements TransformLayer {
 
     @Override
     public String description() {
-        return "opens by words";
+        return "a two-message handshake";
     }
 
     @Override
@@ -36,7 +35,7 @@ final class PasswordLayer implements TransformLayer {
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return 1;
     }
 
@@ -46,59 +45,59 @@ final class PasswordLayer implements TransformLayer {
         final long timeoutNs = settings.get(TIMEOUT).toNanos();
         return new TransformSource() {
             @Override
-            public Transform newTransform(final boolean isConnecting) {
-                return new Password(isConnecting, isReliable);
+            public Transform newTransform(final boolean isClient) {
+                return new Password(isClient, isReliable);
             }
 
             @Override
-            public int openingBytes() {
+            public int maxHandshakeBytes() {
                 return 1;
             }
 
             @Override
-            public long openingTimeoutNs() {
+            public long handshakeTimeoutNs() {
                 return timeoutNs;
             }
         };
     }
 
-    private static final class Password implements Transform, Opening {
-        private final byte own;
-        private final byte others;
+    private static final class Password implements Transform, LayerHandshake {
+        private final byte localToken;
+        private final byte peerToken;
         private final boolean isReliable;
-        private boolean isSpeaking;
-        private boolean isAgreed;
+        private boolean hasMessage;
+        private boolean isComplete;
 
-        Password(final boolean isConnecting, final boolean isReliable) {
-            this.own = (byte) (isConnecting ? 1 : 2);
-            this.others = (byte) (3 - own);
+        Password(final boolean isClient, final boolean isReliable) {
+            this.localToken = (byte) (isClient ? 1 : 2);
+            this.peerToken = (byte) (3 - localToken);
             this.isReliable = isReliable;
-            this.isSpeaking = isConnecting;
+            this.hasMessage = isClient;
         }
 
         @Override
-        public Opening opening() {
+        public LayerHandshake handshake() {
             return this;
         }
 
         @Override
-        public int words(final MutableDirectBuffer target) {
-            target.putByte(0, own);
-            return isSpeaking ? 1 : NOTHING;
+        public int encodeMessage(final MutableDirectBuffer target) {
+            target.putByte(0, localToken);
+            return hasMessage ? 1 : NO_MESSAGE;
         }
 
         @Override
-        public Step hear(final DirectBuffer buffer, final int offset, final int length) {
-            if (length != 1 || buffer.getByte(offset) != others) {
-                return isReliable ? Step.REJECT : Step.DROP;
+        public HandshakeAction onMessage(final DirectBuffer buffer, final int offset, final int length) {
+            if (length != 1 || buffer.getByte(offset) != peerToken) {
+                return isReliable ? HandshakeAction.REJECT : HandshakeAction.DROP;
             }
-            final boolean isRepeated = isAgreed;
-            isAgreed = true;
-            if (own == 1) {
-                return isRepeated ? Step.IGNORE : Step.OPEN;
+            final boolean isDuplicate = isComplete;
+            isComplete = true;
+            if (localToken == 1) {
+                return isDuplicate ? HandshakeAction.IGNORE : HandshakeAction.OPEN;
             }
-            isSpeaking = true;
-            return isRepeated ? Step.SAY : Step.SAY_AND_OPEN;
+            hasMessage = true;
+            return isDuplicate ? HandshakeAction.SEND : HandshakeAction.SEND_AND_OPEN;
         }
 
         @Override
@@ -110,16 +109,16 @@ final class PasswordLayer implements TransformLayer {
         }
 
         @Override
-        public Decoded decode(
+        public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
             if (length == 0 || encoded.getByte(offset) == NOISE) {
-                return isReliable ? Decoded.REJECTED : Decoded.DROPPED;
+                return isReliable ? DecodeResult.REJECTED : DecodeResult.DROPPED;
             }
             if (encoded.getByte(offset) != MESSAGE) {
-                return Decoded.OPENING;
+                return DecodeResult.HANDSHAKE;
             }
             message.wrap(encoded, offset + 1, length - 1);
-            return Decoded.MESSAGE;
+            return DecodeResult.MESSAGE;
         }
     }
 }

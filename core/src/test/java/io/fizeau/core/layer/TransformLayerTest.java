@@ -37,8 +37,8 @@ final class TransformLayerTest {
     private final ConfiguredTransport layered = transports.resolve("memory+numbered");
     private final Node plainNode = plain.open(NodeContext.named("plain", error -> {}));
     private final Node layeredNode = layered.open(NodeContext.named("layered", error -> {}));
-    private final Recorder accepted = new Recorder();
-    private final Recorder connected = new Recorder();
+    private final Recorder serverHandler = new Recorder();
+    private final Recorder clientHandler = new Recorder();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[64 << 10]);
 
     @AfterEach
@@ -48,37 +48,37 @@ final class TransformLayerTest {
     }
 
     @Test
-    void shouldLowerTheLongestMessageByTheWorstGrowth() {
+    void shouldReduceMaxMessageLengthByMaxOverhead() {
         final int below = plain.guarantees().maxMessageBytes();
-        final int longest = layered.guarantees().maxMessageBytes();
+        final int maxBytes = layered.guarantees().maxMessageBytes();
 
-        assertThat(longest + Long.BYTES + longest / 100).isLessThanOrEqualTo(below);
-        assertThat(longest + 1 + Long.BYTES + (longest + 1) / 100).isGreaterThan(below);
+        assertThat(maxBytes + Long.BYTES + maxBytes / 100).isLessThanOrEqualTo(below);
+        assertThat(maxBytes + 1 + Long.BYTES + (maxBytes + 1) / 100).isGreaterThan(below);
         assertThat(layered.guarantees().has(Guarantee.AUTHENTICATED)).isTrue();
         assertThat(layered.guarantees().has(Guarantee.ORDERED)).isTrue();
     }
 
     @Test
-    void shouldRefuseATransportInWhichNothingFits() {
+    void shouldRejectTransportWhoseMaxMessageIsTooSmall() {
         final Guarantees tiny = Guarantees.of(8, Guarantee.KEEPS_BOUNDARIES);
 
         assertThatThrownBy(() -> new NumberedLayer().guarantees(settings(), tiny))
                 .isInstanceOf(TransportException.class)
                 .hasMessage(
-                        "layer numbered does not fit: a message of 1 byte may grow by 8 bytes, and the transport below"
-                                + " takes 8");
+                        "layer numbered does not fit: a 1-byte message may grow by 8 bytes, but the max message length"
+                                + " of the underlying transport is 8");
     }
 
     @Test
-    void shouldRefuseATransportThatDoesNotKeepBoundaries() {
+    void shouldRejectTransportWithoutMessageBoundaries() {
         assertThatThrownBy(() -> new NumberedLayer().guarantees(settings(), Guarantees.of(1_000)))
-                .hasMessage("layer numbered needs a transport that keeps the boundaries of messages");
+                .hasMessage("layer numbered requires a transport that preserves message boundaries");
     }
 
     @Test
-    void shouldAnswerTooLongWithoutSendingAnything() {
-        final Listener listener = layeredNode.listen(layered.loopbackAddress(), accepted);
-        final Connection connection = layeredNode.connect(listener.address(), connected);
+    void shouldReturnTooLongWithoutSending() {
+        final Listener listener = layeredNode.listen(layered.loopbackAddress(), serverHandler);
+        final Connection connection = layeredNode.connect(listener.address(), clientHandler);
         poll();
 
         assertThat(connection.maxMessageBytes()).isEqualTo(layered.guarantees().maxMessageBytes());
@@ -86,67 +86,67 @@ final class TransformLayerTest {
                 .isEqualTo(SendStatus.TOO_LONG);
         assertThat(connection.send(message, 0, connection.maxMessageBytes())).isEqualTo(SendStatus.ACCEPTED);
         poll();
-        assertThat(accepted.lengths).containsExactly(connection.maxMessageBytes());
+        assertThat(serverHandler.lengths).containsExactly(connection.maxMessageBytes());
     }
 
     @Test
-    void shouldRejectAPeerThatDoesNotSpeakTheLayer() {
-        final Listener listener = layeredNode.listen(layered.loopbackAddress(), accepted);
-        final Connection stranger = plainNode.connect(listener.address(), connected);
+    void shouldRejectClientWithoutTheLayer() {
+        final Listener listener = layeredNode.listen(layered.loopbackAddress(), serverHandler);
+        final Connection rawClient = plainNode.connect(listener.address(), clientHandler);
         poll();
 
-        assertThat(stranger.send(message, 0, 3)).isEqualTo(SendStatus.ACCEPTED);
-        assertThat(stranger.send(message, 0, 30)).isEqualTo(SendStatus.ACCEPTED);
+        assertThat(rawClient.send(message, 0, 3)).isEqualTo(SendStatus.ACCEPTED);
+        assertThat(rawClient.send(message, 0, 30)).isEqualTo(SendStatus.ACCEPTED);
         poll();
 
-        assertThat(accepted.lengths).isEmpty();
-        assertThat(accepted.reason).isEqualTo(CloseReason.PROTOCOL_ERROR);
-        assertThat(accepted.connection.closeReason()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+        assertThat(serverHandler.lengths).isEmpty();
+        assertThat(serverHandler.reason).isEqualTo(CloseReason.PROTOCOL_ERROR);
+        assertThat(serverHandler.connection.closeReason()).isEqualTo(CloseReason.PROTOCOL_ERROR);
         assertThat(listener.rejectedCount()).isEqualTo(1);
-        assertThat(connected.reason).isEqualTo(CloseReason.PEER_CLOSED);
+        assertThat(clientHandler.reason).isEqualTo(CloseReason.PEER_CLOSED);
     }
 
     @Test
-    void shouldCloseAConnectionWhoseListenerDoesNotSpeakTheLayer() {
-        final Listener listener = plainNode.listen(plain.loopbackAddress(), accepted);
-        layeredNode.connect(listener.address(), connected);
+    void shouldCloseConnectionToServerWithoutTheLayer() {
+        final Listener listener = plainNode.listen(plain.loopbackAddress(), serverHandler);
+        layeredNode.connect(listener.address(), clientHandler);
         poll();
 
-        accepted.connection.send(message, 0, 3);
+        serverHandler.connection.send(message, 0, 3);
         poll();
 
-        assertThat(connected.reason).isEqualTo(CloseReason.PROTOCOL_ERROR);
+        assertThat(clientHandler.reason).isEqualTo(CloseReason.PROTOCOL_ERROR);
         assertThat(listener.rejectedCount()).isZero();
     }
 
     @Test
     void shouldKeepTheUsersAttachment() {
-        final Listener listener = layeredNode.listen(layered.loopbackAddress(), accepted);
-        final Connection connection = layeredNode.connect(listener.address(), connected);
+        final Listener listener = layeredNode.listen(layered.loopbackAddress(), serverHandler);
+        final Connection connection = layeredNode.connect(listener.address(), clientHandler);
         connection.attach("mine");
         poll();
-        accepted.connection.attach("yours");
+        serverHandler.connection.attach("yours");
         connection.send(message, 0, 10);
         poll();
 
-        assertThat(accepted.lengths).containsExactly(10);
+        assertThat(serverHandler.lengths).containsExactly(10);
         assertThat(connection.attachment()).isEqualTo("mine");
-        assertThat(accepted.connection.attachment()).isEqualTo("yours");
-        assertThat(connected.connection).isSameAs(connection);
+        assertThat(serverHandler.connection.attachment()).isEqualTo("yours");
+        assertThat(clientHandler.connection).isSameAs(connection);
     }
 
     @Test
-    void shouldPassOnThatNobodyListens() {
-        final Address nobody = layered.loopbackAddress();
-        final Connection connection = layeredNode.connect(nobody, connected);
+    void shouldPropagateUnreachable() {
+        final Address unboundAddress = layered.loopbackAddress();
+        final Connection connection = layeredNode.connect(unboundAddress, clientHandler);
 
         assertThat(connection.send(message, 0, 10)).isEqualTo(SendStatus.NOT_CONNECTED);
         assertThat(connection.send(message, 0, 60_000)).isEqualTo(SendStatus.NOT_CONNECTED);
         poll();
 
-        assertThat(connected.reason).isEqualTo(CloseReason.UNREACHABLE);
+        assertThat(clientHandler.reason).isEqualTo(CloseReason.UNREACHABLE);
         assertThat(connection.send(message, 0, 60_000)).isEqualTo(SendStatus.CLOSED);
-        assertThat(connection.remoteAddress()).isEqualTo(nobody);
+        assertThat(connection.remoteAddress()).isEqualTo(unboundAddress);
     }
 
     private static Settings settings() {
@@ -160,7 +160,7 @@ final class TransformLayerTest {
         }
     }
 
-    /** Remembers what it was told. */
+    /** A handler that records its callbacks. */
     private static final class Recorder implements ConnectionHandler {
         private final List<Integer> lengths = new ArrayList<>();
         private Connection connection;
@@ -179,9 +179,9 @@ final class TransformLayerTest {
         }
 
         @Override
-        public void onClosed(final Connection closed, final CloseReason why) {
+        public void onClosed(final Connection closed, final CloseReason closeReason) {
             connection = closed;
-            reason = why;
+            reason = closeReason;
         }
     }
 }

@@ -13,69 +13,69 @@ class BufferLeaseTest {
     private final MemoryBudget budget = new MemoryBudget("in this test", LIMIT);
 
     @Test
-    void shouldRefuseWhatExceedsTheLimitOfAllTogether() {
+    void shouldRejectAcquisitionAboveSharedLimit() {
         final BufferLease first = lease();
         final BufferLease second = lease();
-        first.take(2 * LARGE);
-        second.take(2 * LARGE);
-        assertThatThrownBy(() -> lease().take(LARGE))
-                .isInstanceOf(MemoryBudget.ExceededException.class)
+        first.acquire(2 * LARGE);
+        second.acquire(2 * LARGE);
+        assertThatThrownBy(() -> lease().acquire(LARGE))
+                .isInstanceOf(MemoryBudgetExceededException.class)
                 .hasMessageContaining(Integer.toString(LARGE))
                 .hasMessageContaining(Integer.toString(LIMIT));
         assertThat(budget.usedBytes()).isEqualTo(LIMIT);
         first.close();
-        assertThat(lease().take(LARGE).capacity()).isEqualTo(LARGE);
+        assertThat(lease().acquire(LARGE).capacity()).isEqualTo(LARGE);
     }
 
     @Test
-    void shouldNotCountTheLittleThatEachConnectionHas() {
+    void shouldNotCountSmallBuffers() {
         for (int i = 0; i < 1000; i++) {
-            lease().take(BufferLease.UNCOUNTED_BYTES);
+            lease().acquire(BufferLease.UNCOUNTED_BYTES);
         }
         assertThat(budget.usedBytes()).isZero();
     }
 
     @Test
-    void shouldGetItsSpareBackWithoutAnAllocation() {
+    void shouldReuseSpareWithoutAllocating() {
         final BufferLease lease = lease();
-        final ByteBuffer taken = lease.take(LARGE);
-        lease.keepSpare(taken);
-        assertThat(lease.take(LARGE / 2)).isSameAs(taken);
+        final ByteBuffer buffer = lease.acquire(LARGE);
+        lease.cacheSpare(buffer);
+        assertThat(lease.acquire(LARGE / 2)).isSameAs(buffer);
         assertThat(budget.usedBytes()).isEqualTo(LARGE);
     }
 
     @Test
-    void shouldGiveUpASpareWhenAnotherConnectionNeedsRoom() {
+    void shouldEvictSpareWhenAnotherConnectionNeedsRoom() {
         final BufferLease idle = lease();
-        final ByteBuffer unused = idle.take(3 * LARGE);
-        idle.keepSpare(unused);
+        final ByteBuffer unused = idle.acquire(3 * LARGE);
+        idle.cacheSpare(unused);
         final BufferLease busy = lease();
-        busy.take(2 * LARGE);
+        busy.acquire(2 * LARGE);
         assertThat(budget.usedBytes()).isEqualTo(2 * LARGE);
-        assertThat(idle.take(LARGE)).isNotSameAs(unused);
+        assertThat(idle.acquire(LARGE)).isNotSameAs(unused);
     }
 
     @Test
     void shouldCountNothingOnceItIsClosed() {
         final BufferLease lease = lease();
-        final ByteBuffer inUse = lease.take(LARGE);
-        lease.keepSpare(lease.take(LARGE));
+        final ByteBuffer inUse = lease.acquire(LARGE);
+        lease.cacheSpare(lease.acquire(LARGE));
         lease.close();
         lease.close();
         assertThat(budget.usedBytes()).isZero();
-        // Its thread may still be at work.
-        lease.giveBack(inUse);
-        lease.keepSpare(inUse);
-        assertThatThrownBy(() -> lease.take(LARGE)).isInstanceOf(MemoryBudget.ExceededException.class);
+        // The owner thread may still be running.
+        lease.release(inUse);
+        lease.cacheSpare(inUse);
+        assertThatThrownBy(() -> lease.acquire(LARGE)).isInstanceOf(MemoryBudgetExceededException.class);
         assertThat(budget.usedBytes()).isZero();
     }
 
     @Test
-    void shouldCountALongArrayTwice() {
+    void shouldCountHumongousArrayTwice() {
         final BufferLease onHeap = new BufferLease(new MemoryBudget("in this test", 4L << 20), false);
-        onHeap.take(1 << 20);
-        onHeap.take(1 << 20);
-        assertThatThrownBy(() -> onHeap.take(LARGE)).isInstanceOf(MemoryBudget.ExceededException.class);
+        onHeap.acquire(1 << 20);
+        onHeap.acquire(1 << 20);
+        assertThatThrownBy(() -> onHeap.acquire(LARGE)).isInstanceOf(MemoryBudgetExceededException.class);
     }
 
     private BufferLease lease() {

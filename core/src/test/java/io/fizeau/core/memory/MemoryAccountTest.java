@@ -35,11 +35,11 @@ class MemoryAccountTest {
     @Test
     void shouldKeepHeadroomForNewAndThenForEstablishedConnections() {
         account.reserve(LIMIT_BYTES, 0);
-        assertThatThrownBy(() -> account.reserve(1, 0)).isInstanceOf(MemoryBudget.ExceededException.class);
+        assertThatThrownBy(() -> account.reserve(1, 0)).isInstanceOf(MemoryBudgetExceededException.class);
 
         new MemoryAccount(heap, offHeap).admit(LIMIT_BYTES / 8, 0);
         final MemoryAccount small = new MemoryAccount(heap, offHeap);
-        assertThatThrownBy(() -> small.admit(1, 0)).isInstanceOf(MemoryBudget.ExceededException.class);
+        assertThatThrownBy(() -> small.admit(1, 0)).isInstanceOf(MemoryBudgetExceededException.class);
         assertThat(small.ensureCapacity(new byte[0], 256)).hasSize(256);
     }
 }

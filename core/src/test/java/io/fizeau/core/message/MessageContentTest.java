@@ -40,31 +40,31 @@ final class MessageContentTest {
 
     @ParameterizedTest
     @ValueSource(ints = {32, 33, 100, 4_095, 4_096, 4_128, 4_129, 70_000})
-    void shouldFindWhatItFilledIntact(final int messageBytes) {
-        final UnsafeBuffer buffer = filled(messageBytes);
+    void shouldVerifyFilledMessage(final int messageBytes) {
+        final UnsafeBuffer buffer = newFilledMessage(messageBytes);
 
         assertThat(content.isIntact(buffer, OFFSET, messageBytes)).isTrue();
         assertThat(new MessageContent().isIntact(buffer, OFFSET, messageBytes)).isTrue();
     }
 
     @Test
-    void shouldFindEveryAlteredByte() {
+    void shouldDetectEveryCorruptedByte() {
         final int messageBytes = 300;
-        final UnsafeBuffer buffer = filled(messageBytes);
+        final UnsafeBuffer buffer = newFilledMessage(messageBytes);
         for (int i = 0; i < messageBytes; i++) {
-            final byte right = buffer.getByte(OFFSET + i);
-            buffer.putByte(OFFSET + i, (byte) (right ^ 0x10));
+            final byte original = buffer.getByte(OFFSET + i);
+            buffer.putByte(OFFSET + i, (byte) (original ^ 0x10));
             assertThat(content.isIntact(buffer, OFFSET, messageBytes))
                     .as("byte %d", i)
                     .isFalse();
-            buffer.putByte(OFFSET + i, right);
+            buffer.putByte(OFFSET + i, original);
         }
         assertThat(content.isIntact(buffer, OFFSET, messageBytes)).isTrue();
     }
 
     @Test
-    void shouldFindAMessageOfTheWrongLength() {
-        final UnsafeBuffer buffer = filled(300);
+    void shouldDetectWrongLength() {
+        final UnsafeBuffer buffer = newFilledMessage(300);
 
         assertThat(content.isIntact(buffer, OFFSET, 299)).isFalse();
         assertThat(content.isIntact(buffer, OFFSET, 31)).isFalse();
@@ -72,7 +72,7 @@ final class MessageContentTest {
     }
 
     @Test
-    void shouldNotTakeRandomBytesForAMessage() {
+    void shouldRejectRandomBytes() {
         final long seed = System.nanoTime();
         final byte[] bytes = new byte[200];
         new Random(seed).nextBytes(bytes);
@@ -84,7 +84,7 @@ final class MessageContentTest {
 
     @Test
     void shouldFillDifferentMessagesDifferently() {
-        final UnsafeBuffer one = filled(64);
+        final UnsafeBuffer one = newFilledMessage(64);
         final UnsafeBuffer other = new UnsafeBuffer(new byte[OFFSET + 64]);
         BenchmarkFrame.writeHeader(other, OFFSET, 1, 2, 4, 0, 64);
         content.fill(other, OFFSET);
@@ -92,7 +92,7 @@ final class MessageContentTest {
         assertThat(one.getLong(OFFSET + 32)).isNotEqualTo(other.getLong(OFFSET + 32));
     }
 
-    private UnsafeBuffer filled(final int messageBytes) {
+    private UnsafeBuffer newFilledMessage(final int messageBytes) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[OFFSET + messageBytes + 5]);
         BenchmarkFrame.writeHeader(buffer, OFFSET, 1, 2, 3, 99, messageBytes);
         content.fill(buffer, OFFSET);

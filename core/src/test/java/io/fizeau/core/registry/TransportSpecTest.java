@@ -3,8 +3,8 @@ package io.fizeau.core.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.TransportSpec.SpecPart;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -19,17 +19,17 @@ final class TransportSpecTest {
             strings = {
                 "tcp-nio",
                 "aeron-udp?mtu=8192",
-                "tcp-nio?wait=select&sends=gathered+crc32c",
+                "tcp-nio?wait=select&sends=batched+crc32c",
                 "a+b?x=1+c?y=2&z=",
                 "aeron-udp?dir=/dev/shm/aeron-x"
             })
-    void shouldReadBackWhatItWrites(final String text) {
+    void shouldRoundTripTextForm(final String text) {
         assertThat(TransportSpec.parse(text).text()).isEqualTo(text);
         assertThat(TransportSpec.parse(text)).hasToString(text);
     }
 
     @Test
-    void shouldTakeASpecApart() {
+    void shouldParseTransportAndLayers() {
         final TransportSpec spec = TransportSpec.parse("tcp-nio?wait=select+crc32c+lz4?level=9");
 
         assertThat(spec.transport()).isEqualTo(new SpecPart("tcp-nio", Map.of("wait", "select")));
@@ -44,7 +44,7 @@ final class TransportSpecTest {
     }
 
     @Test
-    void shouldReadBackAnyValueAtAll() {
+    void shouldRoundTripArbitraryValues() {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {
@@ -71,27 +71,26 @@ final class TransportSpecTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "``|'' is no name of a transport or layer: names are lower-case letters, digits and dashes, as in"
+                "``|'' is not a valid transport or layer name: use lower-case letters, digits and hyphens, as in"
                         + " tcp-nio",
-                "TCP|'TCP' is no name of a transport or layer: names are lower-case letters, digits and dashes, as in"
+                "TCP|'TCP' is not a valid transport or layer name: use lower-case letters, digits and hyphens, as in"
                         + " tcp-nio",
-                "a+|'' is no name of a transport or layer: names are lower-case letters, digits and dashes, as in"
+                "a+|'' is not a valid transport or layer name: use lower-case letters, digits and hyphens, as in"
                         + " tcp-nio",
-                "a?|'' in 'a?' is no option: write name=value, joined by '&'",
-                "a?x|'x' in 'a?x' is no option: write name=value, joined by '&'",
-                "a?=1|'=1' in 'a?=1' is no option: write name=value, joined by '&'",
-                "a?x=1&|'' in 'a?x=1&' is no option: write name=value, joined by '&'",
+                "a?|'' in 'a?' is not a valid option: write name=value, joined by '&'",
+                "a?x|'x' in 'a?x' is not a valid option: write name=value, joined by '&'",
+                "a?=1|'=1' in 'a?=1' is not a valid option: write name=value, joined by '&'",
+                "a?x=1&|'' in 'a?x=1&' is not a valid option: write name=value, joined by '&'",
                 "a?x=1&x=2|option x is given twice in 'a?x=1&x=2'",
-                "a,b|spec 'a,b' must hold no comma and no space: name one transport, and write %2c or %20 inside a"
+                "a,b|spec 'a,b' must not contain a comma or whitespace: name one transport, and write %2c or %20 inside a"
                         + " value",
-                "a?x=1 2|spec 'a?x=1 2' must hold no comma and no space: name one transport, and write %2c or %20"
+                "a?x=1 2|spec 'a?x=1 2' must not contain a comma or whitespace: name one transport, and write %2c or %20"
                         + " inside a value",
             })
-    void shouldSayWhatIsWrongWithASpec(final String text, final String message) {
+    void shouldRejectMalformedSpec(final String text, final String message) {
         assertThatThrownBy(() -> TransportSpec.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class,
-                        e -> assertThat(e.nextStep()).isEqualTo(TransportException.NextStep.STOP))
+                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
                 .hasMessage(message);
     }
 }

@@ -7,8 +7,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import io.fizeau.core.transport.Availability;
@@ -35,13 +35,14 @@ final class TransportsTest {
 
     @Test
     void shouldResolveATransportWithItsOptionsAndLayers() {
-        final ConfiguredTransport configured = transports.resolve("memory?waits=true&driving=own+padding");
+        final ConfiguredTransport configured = transports.resolve("memory?blocking=true&threading=internal+padding");
 
         assertThat(configured.transport().name()).isEqualTo("memory");
-        assertThat(configured.settings().isGiven(CommonOptions.DRIVING)).isTrue();
-        assertThat(configured.spec().text()).isEqualTo("memory?waits=true&driving=own+padding");
-        assertThat(configured).hasToString("memory?waits=true&driving=own+padding");
-        assertThat(configured.driving().connecting()).containsExactlyInAnyOrder(Driving.CALLER, Driving.OWN);
+        assertThat(configured.settings().isGiven(CommonOptions.THREADING)).isTrue();
+        assertThat(configured.spec().text()).isEqualTo("memory?blocking=true&threading=internal+padding");
+        assertThat(configured).hasToString("memory?blocking=true&threading=internal+padding");
+        assertThat(configured.threadingSupport().client())
+                .containsExactlyInAnyOrder(ThreadingMode.CALLER, ThreadingMode.INTERNAL);
         assertThat(configured.guarantees().maxMessageBytes())
                 .isEqualTo(transports.resolve("memory").guarantees().maxMessageBytes() - PaddingLayer.BYTES);
     }
@@ -64,27 +65,28 @@ final class TransportsTest {
     @Test
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory?wiats=true"))
-                .hasMessage("memory has no option 'wiats': the known ones are waits, port, driving, sends, "
-                        + "gatherBytes, pathBytes, idle");
+                .hasMessage("memory has no option 'wiats': the known ones are waits, port, threading, sends, "
+                        + "batchBytes, pathBytes, idle");
         assertThatThrownBy(() -> transports.resolve("memory+padding?x=1"))
                 .hasMessage("padding has no option 'x': the known ones are none");
     }
 
     @Test
-    void shouldRefuseTwoOfTheSameName() {
+    void shouldRejectDuplicateNames() {
         assertThatThrownBy(() -> Transports.of(
                         List.of(new MemoryTransport(Fault.NONE), new MemoryTransport(Fault.DROP)), List.of()))
                 .isInstanceOf(TransportException.class)
-                .hasMessage("two transports are called 'memory': " + MemoryTransport.class.getName() + " and "
+                .hasMessage("two transports are named 'memory': " + MemoryTransport.class.getName() + " and "
                         + MemoryTransport.class.getName());
     }
 
     @Test
-    void shouldNotOpenWhatIsNotAvailable() {
+    void shouldNotOpenUnavailableStack() {
         final Transports absent =
                 Transports.of(List.of(new MemoryTransport(Fault.NONE)), List.of(new PaddingLayer(false)));
 
-        assertThat(absent.resolve("memory+padding").availability()).isEqualTo(Availability.no("no padding here"));
+        assertThat(absent.resolve("memory+padding").availability())
+                .isEqualTo(Availability.unavailable("no padding here"));
         assertThatThrownBy(() -> absent.resolve("memory+padding").open(CONTEXT))
                 .hasMessage("memory+padding cannot run here: no padding here");
     }
@@ -104,7 +106,8 @@ final class TransportsTest {
                 },
                 error -> {});
 
-        assertThatThrownBy(() -> transports.resolve("memory?driving=own+broken").open(context))
+        assertThatThrownBy(() ->
+                        transports.resolve("memory?threading=internal+broken").open(context))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("broken on purpose");
         assertThat(closed).hasValue(1);
@@ -118,7 +121,7 @@ final class TransportsTest {
     }
 
     @Test
-    void shouldNameAProviderThatIsNotThere(@TempDir final Path dir) throws IOException {
+    void shouldReportMissingProvider(@TempDir final Path dir) throws IOException {
         try (URLClassLoader loader = plugin(dir, Transport.class, "org.example.Missing")) {
             assertThatThrownBy(() -> Transports.load(loader))
                     .isInstanceOf(TransportException.class)
@@ -128,7 +131,7 @@ final class TransportsTest {
     }
 
     @Test
-    void shouldNameAProviderThatThrows(@TempDir final Path dir) throws IOException {
+    void shouldReportProviderThatThrows(@TempDir final Path dir) throws IOException {
         try (URLClassLoader loader = plugin(dir, Layer.class, ThrowingLayer.class.getName())) {
             assertThatThrownBy(() -> Transports.load(loader))
                     .isInstanceOf(TransportException.class)
@@ -139,7 +142,7 @@ final class TransportsTest {
     }
 
     @Test
-    void shouldNameAProviderWhoseNameCannotBeWritten() {
+    void shouldReportProviderWithInvalidName() {
         assertThatThrownBy(() -> Transports.of(List.of(), List.of(new BrokenLayer() {
                     @Override
                     public String name() {
@@ -147,7 +150,7 @@ final class TransportsTest {
                     }
                 })))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("cannot tell its name: 'Not A Name' is no name");
+                .hasMessageContaining("has no valid name: 'Not A Name' is not a valid");
     }
 
     private static URLClassLoader plugin(final Path dir, final Class<?> service, final String provider)
@@ -157,7 +160,7 @@ final class TransportsTest {
         return new URLClassLoader(new URL[] {dir.toUri().toURL()}, TransportsTest.class.getClassLoader());
     }
 
-    /** Says that each message may grow. */
+    /** A layer that declares a fixed overhead per message. */
     private static final class PaddingLayer implements TransformLayer {
         private static final int BYTES = 100;
 
@@ -179,7 +182,7 @@ final class TransportsTest {
 
         @Override
         public Availability availability(final Settings settings) {
-            return isAvailable ? Availability.yes() : Availability.no("no padding here");
+            return isAvailable ? Availability.available() : Availability.unavailable("no padding here");
         }
 
         @Override
@@ -188,14 +191,14 @@ final class TransportsTest {
         }
 
         @Override
-        public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+        public int maxOverheadBytes(final Settings settings, final int messageBytes) {
             return BYTES;
         }
     }
 
-    /** Cannot be put around anything. */
+    /** A layer whose wrap method throws. */
     public static class BrokenLayer implements TransformLayer {
-        /** Found by the service loader. */
+        /** Required by the service loader. */
         public BrokenLayer() {}
 
         @Override
@@ -214,7 +217,7 @@ final class TransportsTest {
         }
 
         @Override
-        public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+        public int maxOverheadBytes(final Settings settings, final int messageBytes) {
             return 0;
         }
 
@@ -225,9 +228,9 @@ final class TransportsTest {
         }
     }
 
-    /** Cannot even be made. */
+    /** A layer whose constructor throws. */
     public static final class ThrowingLayer extends BrokenLayer {
-        /** Found by the service loader. */
+        /** Required by the service loader. */
         public ThrowingLayer() {
             throw new IllegalStateException("thrown on purpose");
         }

@@ -3,6 +3,7 @@ package io.fizeau.core.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ final class OptionTest {
     private static final Option<Integer> SIZE = Option.bytes("size", 65_536, 1_024, 1 << 30, "how much");
     private static final Option<Duration> TIME =
             Option.duration("time", Duration.ofMillis(5), Duration.ofNanos(100), Duration.ofSeconds(10), "how long");
-    private static final Option<Idle> IDLE = Option.choice("idle", Idle.class, Idle.BACKOFF, "how to wait");
+    private static final Option<IdleMode> IDLE = Option.choice("idle", IdleMode.class, IdleMode.BACKOFF, "how to wait");
     private static final Option<Boolean> FLAG = Option.flag("flag", false, "whether");
 
     @Test
@@ -29,21 +30,21 @@ final class OptionTest {
         assertThat(TIME.parse("7us")).isEqualTo(Duration.ofNanos(7_000));
         assertThat(TIME.parse("7ms")).isEqualTo(Duration.ofMillis(7));
         assertThat(TIME.parse("7s")).isEqualTo(Duration.ofSeconds(7));
-        assertThat(IDLE.parse("spin")).isEqualTo(Idle.SPIN);
+        assertThat(IDLE.parse("spin")).isEqualTo(IdleMode.SPIN);
         assertThat(FLAG.parse("true")).isTrue();
         assertThat(Option.text("dir", "", "where").parse("/a b")).isEqualTo("/a b");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "65", "x", "1.5", "99999999999999999999"})
-    void shouldNameTheLimitsOfAWholeNumber(final String text) {
-        assertRefused(COUNT, text, "option count=" + text + " is not allowed: it takes 1 to 64");
+    void shouldReportIntegerRange(final String text) {
+        assertRejected(COUNT, text, "option count=" + text + " is not allowed: it takes 1 to 64");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1023", "2g", "1kb", "-1", "999999999999g"})
-    void shouldNameTheLimitsOfASize(final String text) {
-        assertRefused(
+    void shouldReportSizeRange(final String text) {
+        assertRejected(
                 SIZE,
                 text,
                 "option size=" + text + " is not allowed: it takes 1024 to 1073741824 bytes, k, m and g allowed");
@@ -51,25 +52,25 @@ final class OptionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "99ns", "11s", "5m", "999999999999s"})
-    void shouldNameTheLimitsOfADuration(final String text) {
-        assertRefused(TIME, text, "option time=" + text + " is not allowed: it takes 100ns to 10s");
+    void shouldReportDurationRange(final String text) {
+        assertRejected(TIME, text, "option time=" + text + " is not allowed: it takes 100ns to 10s");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "SPIN", "busy"})
     void shouldListTheKnownChoices(final String text) {
-        assertRefused(IDLE, text, "option idle=" + text + " is not allowed: it takes spin, yield, backoff, sleep");
+        assertRejected(IDLE, text, "option idle=" + text + " is not allowed: it takes spin, yield, backoff, sleep");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "yes", "TRUE"})
     void shouldTakeOnlyTrueAndFalseForAFlag(final String text) {
-        assertRefused(FLAG, text, "option flag=" + text + " is not allowed: it takes true, false");
+        assertRejected(FLAG, text, "option flag=" + text + " is not allowed: it takes true, false");
     }
 
     @ParameterizedTest
     @CsvSource({"1500ns", "250us", "90ms", "2s"})
-    void shouldShowADurationAsItIsWritten(final String text) {
+    void shouldRoundTripDuration(final String text) {
         final Duration duration = Option.duration("t", Duration.ofSeconds(1), Duration.ZERO, Duration.ofDays(1), "")
                 .parse(text);
 
@@ -79,7 +80,7 @@ final class OptionTest {
     }
 
     @Test
-    void shouldShowItsDefaultAsAUserWritesIt() {
+    void shouldFormatDefaultInSpecSyntax() {
         assertThat(IDLE.defaultText()).isEqualTo("backoff");
         assertThat(IDLE.parse(IDLE.defaultText())).isEqualTo(IDLE.defaultValue());
         assertThat(COUNT.defaultText()).isEqualTo("3");
@@ -88,24 +89,23 @@ final class OptionTest {
     }
 
     @Test
-    void shouldRefuseANameThatASpecStringCannotHold() {
+    void shouldRejectInvalidOptionName() {
         assertThatThrownBy(() -> Option.flag("Bad-Name", false, ""))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("option name 'Bad-Name'");
     }
 
     @Test
-    void shouldMakeAStrategyOfItsOwnForEachThread() {
-        for (final Idle idle : Idle.values()) {
+    void shouldCreateNewIdleStrategyPerCall() {
+        for (final IdleMode idle : IdleMode.values()) {
             assertThat(idle.newStrategy()).isNotSameAs(idle.newStrategy());
         }
     }
 
-    private static void assertRefused(final Option<?> option, final String text, final String message) {
+    private static void assertRejected(final Option<?> option, final String text, final String message) {
         assertThatThrownBy(() -> option.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class,
-                        e -> assertThat(e.nextStep()).isEqualTo(TransportException.NextStep.STOP))
+                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
                 .hasMessage(message);
     }
 }

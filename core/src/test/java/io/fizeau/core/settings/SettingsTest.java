@@ -15,18 +15,18 @@ final class SettingsTest {
     private final Settings settings = Settings.of("here", List.of(COUNT, FLAG), Map.of("count", "7"));
 
     @Test
-    void shouldGiveWhatWasGivenAndTheDefaultOfTheRest() {
+    void shouldReturnExplicitValuesAndDefaults() {
         assertThat(settings.get(COUNT)).isEqualTo(7);
         assertThat(settings.get(FLAG)).isFalse();
         assertThat(settings.isGiven(COUNT)).isTrue();
         assertThat(settings.isGiven(FLAG)).isFalse();
         assertThat(settings.given()).containsExactly(Map.entry("count", "7"));
-        assertThat(settings.known()).containsExactly(COUNT, FLAG);
+        assertThat(settings.declaredOptions()).containsExactly(COUNT, FLAG);
         assertThat(settings).hasToString("here{count=7}");
     }
 
     @Test
-    void shouldLeaveTheOldSettingsAloneWhenOneIsChanged() {
+    void shouldNotModifyOriginalSettings() {
         final Settings changed = settings.with(FLAG, "true");
 
         assertThat(changed.get(FLAG)).isTrue();
@@ -44,14 +44,14 @@ final class SettingsTest {
     }
 
     @Test
-    void shouldNameTheOwnerOfAValueThatIsNotAllowed() {
+    void shouldNameOwnerOfInvalidValue() {
         assertThatThrownBy(() -> settings.with(COUNT, "65"))
                 .isInstanceOf(TransportException.class)
                 .hasMessage("here: option count=65 is not allowed: it takes 1 to 64");
     }
 
     @Test
-    void shouldRefuseAnOptionThatWasNotDeclared() {
+    void shouldRejectUndeclaredOption() {
         assertThatThrownBy(() -> settings.get(CommonOptions.IDLE))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("here does not declare the option idle");

@@ -5,20 +5,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
-/** A clock that stands still until a test moves it. Thread-safe. */
+/** A clock that advances only when a test tells it to. Thread-safe. */
 public final class ManualClock implements NanoClock, EpochClock {
     private final long startEpochMs;
     private final AtomicLong elapsedNs = new AtomicLong();
 
-    /** Creates a clock that starts at 0 on both scales. */
+    /** Creates a clock whose monotonic and epoch times both start at 0. */
     public ManualClock() {
         this(0);
     }
 
     /**
-     * Creates a clock.
+     * Creates a clock whose {@link #nanoTime()} starts at 0.
      *
-     * @param startEpochMs the wall-clock time at the start, in milliseconds since 1970; {@link #nanoTime()} starts at 0.
+     * @param startEpochMs the initial epoch time.
      */
     public ManualClock(final long startEpochMs) {
         this.startEpochMs = startEpochMs;
@@ -35,10 +35,10 @@ public final class ManualClock implements NanoClock, EpochClock {
     }
 
     /**
-     * Lets time pass.
+     * Advances the clock.
      *
-     * @param ns how much, in nanoseconds, 0 or more.
-     * @return the new time in nanoseconds.
+     * @param ns the increment in nanoseconds, 0 or more.
+     * @return the new {@link #nanoTime()}.
      */
     public long advance(final long ns) {
         if (ns < 0) {

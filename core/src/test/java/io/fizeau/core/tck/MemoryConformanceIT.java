@@ -5,7 +5,7 @@ import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import java.util.List;
 
-/** The transport without a fault passes: what the kit finds in the others is their fault. */
+/** Verifies that the fault-free transport passes, so that failures of its faulty variants are due to their faults. */
 final class MemoryConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -9,49 +9,47 @@ import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** The kit for the transport that {@link KitRunner} put into the launcher's session. */
+/** Runs the TCK on the transport that {@link TckRunner} stored in the launcher session. */
 @ExtendWith(SpecConformance.TargetResolver.class)
 final class SpecConformance extends TransportConformance {
-    /** Which transport, and where it is found. */
-    record Target(Transports transports, String spec, Duration patience) {}
 
-    private final Target target;
+    private final TckTarget target;
 
-    SpecConformance(final Target target) {
+    SpecConformance(final TckTarget target) {
         this.target = target;
     }
 
     @Override
     protected String spec() {
-        return target.spec;
+        return target.spec();
     }
 
     @Override
     protected Transports transports() {
-        return target.transports;
+        return target.transports();
     }
 
     @Override
-    protected Duration patience() {
-        return target.patience;
+    protected Duration timeout() {
+        return target.timeout();
     }
 
-    /** Finds the target in the session. */
+    /** Resolves the target from the launcher session. */
     static final class TargetResolver implements ParameterResolver {
         @Override
         public boolean supportsParameter(final ParameterContext parameter, final ExtensionContext context) {
-            return parameter.getParameter().getType() == Target.class;
+            return parameter.getParameter().getType() == TckTarget.class;
         }
 
         @Override
         public Object resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
-            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(KitRunner.STORE))
+            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(TckRunner.STORE_NAMESPACE))
                     .computeIfAbsent(
-                            Target.class,
+                            TckTarget.class,
                             key -> {
-                                throw new IllegalStateException("run by KitRunner only");
+                                throw new IllegalStateException("run by TckRunner only");
                             },
-                            Target.class);
+                            TckTarget.class);
         }
     }
 }

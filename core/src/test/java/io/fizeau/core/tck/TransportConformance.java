@@ -4,11 +4,11 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.DrivingChoice;
-import io.fizeau.core.tck.rig.Peer;
-import io.fizeau.core.tck.rig.Rig;
-import io.fizeau.core.tck.rig.Way;
+import io.fizeau.core.settings.ThreadingChoice;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.tck.rig.RemoteJvm;
+import io.fizeau.core.tck.rig.TckConfig;
+import io.fizeau.core.tck.rig.TckFixture;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantees;
 import java.time.Duration;
@@ -29,9 +29,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The conformance kit: what every transport must pass before its numbers count. To run it on a transport of one's own, put
- * {@code io.fizeau:fizeau-core} with the type {@code test-jar} and the classifier {@code tck} on the test class path, together
- * with JUnit, and write
+ * The technology compatibility kit (TCK), which a transport must pass for its benchmark results to be meaningful.
+ *
+ * <p>To run it, add JUnit and {@code io.fizeau:fizeau-core} (type {@code test-jar}, classifier {@code tck}) to the test
+ * class path, and extend this class:
  *
  * <pre>{@code
  * final class MyTransportConformanceIT extends TransportConformance {
@@ -41,208 +42,196 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * Without a build tool, {@code fizeau check SPEC --plugin my.jar} runs the same.
+ * <p>{@code fizeau check SPEC --plugin my.jar} runs the same tests without a build tool.
  *
- * <p>The transport is found by {@link java.util.ServiceLoader}, as it is in a benchmark. A test runs for each way of driving the
- * two ends that the transport offers, and, where the transport crosses processes, the essential ones run again with the listening
- * end in another JVM. What the transport does not promise is not asked for: such a test is skipped, and says why. A transport that
- * is not available here is skipped as a whole, with its own reason. Some tests are of what no guarantee names: failing them is a remark, and
- * looks like a skipped test. Over one that does not keep the boundaries of messages, the kit
- * keeps them itself, and so checks all else: that every byte comes once, in order and unaltered.
+ * <p>The transport is discovered by {@link java.util.ServiceLoader}, as in a benchmark. Tests run in each supported
+ * threading mode. For a cross-process transport, the essential tests also run with the server in another JVM.
  *
- * <p>Each test has a time-out of its own; JUnit must run the tests of one class one after another, which is its default.
+ * <p>A test is skipped if it needs a guarantee that the transport does not declare, and all tests are skipped if the
+ * transport is unavailable. The failure of an advisory test is a warning, which JUnit reports as a skipped test. If the
+ * transport does not preserve message boundaries, the TCK adds its own framing, and still verifies that every byte
+ * arrives exactly once, in order and unmodified.
+ *
+ * <p>Each test has a timeout. The tests of one class must run sequentially, which is JUnit's default.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(FailureReport.class)
-@Timeout(value = TransportConformance.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(FailureTraceExtension.class)
+@Timeout(value = TransportConformance.TEST_TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public abstract class TransportConformance
-        implements MessagePromises,
-                FlowPromises,
-                LifePromises,
-                ClosePromises,
-                PeerPromises,
-                HandlerPromises,
-                ManyPromises,
-                ResourcePromises {
-    static final long TEST_SECONDS = 90;
+        implements MessageContract,
+                FlowControlContract,
+                LifecycleContract,
+                CloseContract,
+                LivenessContract,
+                HandlerContract,
+                MultiConnectionContract,
+                ResourceContract {
+    static final long TEST_TIMEOUT_SECONDS = 90;
 
-    /** Long enough for any machine: it is reached only by a fault. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** Long enough for any host, so that only a faulty transport reaches it. */
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final long CLOSE_SECONDS = 30;
-    private static final int LEAST_MESSAGE_BYTES = 64;
+    private static final long CLOSE_TIMEOUT_SECONDS = 30;
+    private static final int MIN_MESSAGE_BYTES = 64;
 
     private @Nullable Transports registry; // beforeAll
-    private @Nullable TransportSpec parsed; // beforeAll
+    private @Nullable TransportSpec parsedSpec; // beforeAll
     private @Nullable ConfiguredTransport configured; // beforeAll
-    private @Nullable Rig rig; // beforeEach
-    private @Nullable Peer peer; // the test that needs it first
+    private @Nullable TckFixture fixture; // beforeEach
+    private @Nullable RemoteJvm remoteJvm; // started lazily by the first test that needs it
 
     /**
-     * Which transport is tested, with which options and layers. The option {@code driving} is set by the kit, unless it is set
-     * here; {@code sends} is set by the kit.
-     *
-     * @return a spec string.
+     * Returns the spec of the transport under test, with its options and layers. The TCK sets the option {@code sends},
+     * and also {@code threading} unless this spec sets it.
      */
     protected abstract String spec();
 
-    /**
-     * Where the transport is found.
-     *
-     * @return what is installed, unless overridden.
-     */
+    /** Returns the registry that resolves the spec. The default contains the installed transports. */
     protected Transports transports() {
         return Transports.installed();
     }
 
-    /**
-     * How many connections one node must carry at once.
-     *
-     * @return 50, unless overridden.
-     */
+    /** Returns the number of concurrent connections that one node must support. The default is 50. */
     @Override
     public int connectionCount() {
         return 50;
     }
 
     /**
-     * How much a connection may take at the most while its peer does not read: its own buffers, the system's, the peer's. Beyond
-     * that its memory is not bounded.
-     *
-     * @return 64 MiB, unless overridden.
+     * Returns the max number of bytes that a connection may accept while its peer does not read, including local,
+     * kernel and peer buffers. Accepting more counts as unbounded memory use. The default is 64 MiB.
      */
     @Override
-    public long maxHeldBytes() {
+    public long maxBufferedBytes() {
         return 64L << 20;
     }
 
     /**
-     * How much both ends together may allocate for each message of an echo, once warm.
-     *
-     * @return 16 bytes, which leaves room for what is allocated now and then but not for an object a message; a transport that
-     *     cannot do without overrides it.
+     * Returns the allocation limit per echoed message after warm-up, for both sides together. The default of 16 bytes
+     * tolerates occasional allocation but not one object per message. Override it if the transport must allocate.
      */
     @Override
-    public int maxGarbagePerMessageBytes() {
+    public int maxAllocationPerEchoBytes() {
         return 16;
     }
 
     /**
-     * How long a test waits for what has no time limit of its own. Reached only by a fault, so make it longer on a slow machine,
-     * and never shorter to make a run faster.
-     *
-     * @return 10 seconds, unless overridden.
+     * Returns the timeout of waits that have no specific limit. The default is 10 seconds. Only a faulty transport
+     * reaches it, so lowering it does not speed up a run. Raise it on a slow host.
      */
-    protected Duration patience() {
-        return PATIENCE;
+    protected Duration timeout() {
+        return DEFAULT_TIMEOUT;
     }
 
     /** {@inheritDoc} */
     @Override
-    public final Rig rig() {
-        return Objects.requireNonNull(rig, "no test runs");
+    public final TckFixture fixture() {
+        return Objects.requireNonNull(fixture, "no test is running");
     }
 
     @BeforeAll
-    @Timeout(CLOSE_SECONDS)
+    @Timeout(CLOSE_TIMEOUT_SECONDS)
     final void resolve() {
         registry = transports();
-        parsed = TransportSpec.parse(spec());
-        configured = registry.resolve(parsed);
+        parsedSpec = TransportSpec.parse(spec());
+        configured = registry.resolve(parsedSpec);
         final Availability availability = configured.availability();
         Assumptions.assumeTrue(
                 availability.isAvailable(), () -> spec() + " is not available here: " + availability.reason());
         final Guarantees guarantees = configured.guarantees();
         Assumptions.assumeTrue(
-                guarantees.maxMessageBytes() >= LEAST_MESSAGE_BYTES,
-                () -> spec() + " does not send messages of at least " + LEAST_MESSAGE_BYTES
-                        + " bytes: the kit has nothing to check");
+                guarantees.maxMessageBytes() >= MIN_MESSAGE_BYTES,
+                () -> spec() + " does not send messages of at least " + MIN_MESSAGE_BYTES
+                        + " bytes, which the TCK requires");
     }
 
     @BeforeEach
-    final void assemble() {
-        rig = new Rig(registry, parsed, this::peer, patience().toNanos());
+    final void createFixture() {
+        fixture =
+                new TckFixture(registry, parsedSpec, this::remoteJvm, timeout().toNanos());
     }
 
     @AfterEach
-    @Timeout(value = CLOSE_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    final void takeApart() {
-        final Rig used = rig();
-        used.close();
-        used.faults().check();
+    @Timeout(value = CLOSE_TIMEOUT_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    final void closeFixture() {
+        final TckFixture current = fixture();
+        current.close();
+        current.violations().check();
     }
 
     @AfterAll
-    @Timeout(CLOSE_SECONDS)
-    final void endPeer() {
-        if (peer != null) {
-            peer.close();
+    @Timeout(CLOSE_TIMEOUT_SECONDS)
+    final void closeRemoteJvm() {
+        if (remoteJvm != null) {
+            remoteJvm.close();
         }
     }
 
-    private Peer peer() {
-        if (peer == null || !peer.isAlive()) {
-            peer = new Peer(spec());
+    private RemoteJvm remoteJvm() {
+        if (remoteJvm == null || !remoteJvm.isAlive()) {
+            remoteJvm = new RemoteJvm(spec());
         }
-        return peer;
+        return remoteJvm;
     }
 
-    final Stream<Way> everywhere() {
-        return Stream.concat(ways(), pairsApart());
+    final Stream<TckConfig> allModesWithRemote() {
+        return Stream.concat(allModes(), remotePairedModes());
     }
 
-    final Stream<Way> pairsEverywhere() {
-        return Stream.concat(pairs(), pairsApart());
+    final Stream<TckConfig> pairedModesWithRemote() {
+        return Stream.concat(pairedModes(), remotePairedModes());
     }
 
-    private Stream<Way> pairsApart() {
-        return pairs().map(way -> new Way(way.listening(), way.connecting(), true));
+    private Stream<TckConfig> remotePairedModes() {
+        return pairedModes().map(config -> new TckConfig(config.serverMode(), config.clientMode(), true));
     }
 
-    final Stream<Way> ways() {
-        return listening().flatMap(l -> connecting().map(c -> new Way(l.listening(), c.connecting(), false)));
+    final Stream<TckConfig> allModes() {
+        return serverModes().flatMap(l -> clientModes().map(c -> new TckConfig(l.serverMode(), c.clientMode(), false)));
     }
 
     /** {@inheritDoc} */
     @Override
-    public final Stream<Way> pairs() {
-        final List<Way> listening = listening().toList();
-        final List<Way> connecting = connecting().toList();
-        final Set<Way> pairs = new LinkedHashSet<>();
-        for (int i = 0; i < Math.max(listening.size(), connecting.size()); i++) {
-            pairs.add(new Way(
-                    listening.get(i % listening.size()).listening(),
-                    connecting.get(i % connecting.size()).connecting(),
+    public final Stream<TckConfig> pairedModes() {
+        final List<TckConfig> serverModes = serverModes().toList();
+        final List<TckConfig> clientModes = clientModes().toList();
+        final Set<TckConfig> configs = new LinkedHashSet<>();
+        for (int i = 0; i < Math.max(serverModes.size(), clientModes.size()); i++) {
+            configs.add(new TckConfig(
+                    serverModes.get(i % serverModes.size()).serverMode(),
+                    clientModes.get(i % clientModes.size()).clientMode(),
                     false));
         }
-        return pairs.stream();
+        return configs.stream();
     }
 
-    final Stream<Way> connecting() {
+    final Stream<TckConfig> clientModes() {
         final ConfiguredTransport transport = configured();
-        final List<Way> ways = new ArrayList<>();
-        final Driving listener =
-                offered(transport.driving().listening()).iterator().next();
-        offered(transport.driving().connecting()).forEach(driving -> ways.add(new Way(listener, driving, false)));
-        return ways.stream();
+        final List<TckConfig> configs = new ArrayList<>();
+        final ThreadingMode serverMode =
+                modesToTest(transport.threadingSupport().server()).iterator().next();
+        modesToTest(transport.threadingSupport().client())
+                .forEach(mode -> configs.add(new TckConfig(serverMode, mode, false)));
+        return configs.stream();
     }
 
-    final Stream<Way> listening() {
+    final Stream<TckConfig> serverModes() {
         final ConfiguredTransport transport = configured();
-        final List<Way> ways = new ArrayList<>();
-        final Driving connector =
-                offered(transport.driving().connecting()).iterator().next();
-        offered(transport.driving().listening()).forEach(driving -> ways.add(new Way(driving, connector, false)));
-        return ways.stream();
+        final List<TckConfig> configs = new ArrayList<>();
+        final ThreadingMode clientMode =
+                modesToTest(transport.threadingSupport().client()).iterator().next();
+        modesToTest(transport.threadingSupport().server())
+                .forEach(mode -> configs.add(new TckConfig(mode, clientMode, false)));
+        return configs.stream();
     }
 
-    // A driving set in the spec is kept wherever it is offered.
-    private Set<Driving> offered(final Set<Driving> all) {
-        final DrivingChoice choice = configured().settings().get(CommonOptions.DRIVING);
-        if (choice != DrivingChoice.AUTO && all.contains(Driving.valueOf(choice.name()))) {
-            return Set.of(Driving.valueOf(choice.name()));
+    // If the spec sets a threading mode, only that mode is tested on each side that supports it.
+    private Set<ThreadingMode> modesToTest(final Set<ThreadingMode> supported) {
+        final ThreadingChoice choice = configured().settings().get(CommonOptions.THREADING);
+        if (choice != ThreadingChoice.AUTO && supported.contains(ThreadingMode.valueOf(choice.name()))) {
+            return Set.of(ThreadingMode.valueOf(choice.name()));
         }
-        return all;
+        return supported;
     }
 
     private ConfiguredTransport configured() {

@@ -1,4 +1,4 @@
-/** The conformance kit, which says whether a transport keeps what it promises: subclass {@code TransportConformance}. */
+/** The TCK, which verifies that a transport meets its declared guarantees. Extend {@code TransportConformance}. */
 @NullMarked
 package io.fizeau.core.tck;
 

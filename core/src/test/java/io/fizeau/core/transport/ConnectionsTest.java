@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -33,30 +34,30 @@ final class ConnectionsTest {
     }
 
     @Test
-    void shouldSayWhyAConnectionDidNotOpen() {
-        final ConfiguredTransport transport = transport(Fault.NONE, "memory?driving=own");
+    void shouldReportWhyAConnectionDidNotOpen() {
+        final ConfiguredTransport transport = transport(Fault.NONE, "memory?threading=internal");
         try (Node node = transport.open(CONTEXT)) {
-            final Address nobody = transport.loopbackAddress();
-            final Connection connection = node.connect(nobody, (c, b, o, l) -> Delivery.CONSUMED);
+            final Address unboundAddress = transport.loopbackAddress();
+            final Connection connection = node.connect(unboundAddress, (c, b, o, l) -> Delivery.CONSUMED);
 
             assertThatThrownBy(() -> Connections.awaitOpen(node, connection, Duration.ofSeconds(10)))
                     .isInstanceOfSatisfying(
                             TransportException.class,
-                            e -> assertThat(e.nextStep()).isEqualTo(TransportException.NextStep.RETRY))
-                    .hasMessage("cannot connect to " + nobody.text() + ": UNREACHABLE");
+                            e -> assertThat(e.nextStep()).isEqualTo(NextStep.RETRY))
+                    .hasMessage("cannot connect to " + unboundAddress.text() + ": UNREACHABLE");
         }
     }
 
     @Test
     void shouldCloseAConnectionThatDoesNotOpenInTime() {
-        final ConfiguredTransport transport = transport(Fault.CONNECT_FOR_EVER, "memory");
+        final ConfiguredTransport transport = transport(Fault.HANG_IN_CONNECT, "memory");
         try (Node node = transport.open(CONTEXT)) {
-            final Address nobody = transport.loopbackAddress();
-            final Connection connection = node.connect(nobody, (c, b, o, l) -> Delivery.CONSUMED);
+            final Address unboundAddress = transport.loopbackAddress();
+            final Connection connection = node.connect(unboundAddress, (c, b, o, l) -> Delivery.CONSUMED);
 
             assertThatThrownBy(() -> Connections.awaitOpen(node, connection, Duration.ofMillis(20)))
                     .isInstanceOf(TransportException.class)
-                    .hasMessage("no connection to " + nobody.text() + " within 20 ms");
+                    .hasMessage("no connection to " + unboundAddress.text() + " within 20 ms");
             assertThat(connection.state()).isEqualTo(ConnectionState.CLOSED);
         }
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.DrivingChoice;
+import io.fizeau.core.settings.ThreadingChoice;
+import io.fizeau.core.settings.ThreadingMode;
 import java.util.Arrays;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -14,14 +14,14 @@ final class GuaranteesTest {
     private final Guarantees guarantees = Guarantees.connected(100, 5_000, Guarantee.CONNECTED, Guarantee.ORDERED);
 
     @Test
-    void shouldTellWhatIsPromised() {
+    void shouldReportDeclaredGuarantees() {
         assertThat(guarantees.has(Guarantee.ORDERED)).isTrue();
         assertThat(guarantees.has(Guarantee.RELIABLE)).isFalse();
         assertThat(Guarantees.of(1).all()).isEmpty();
     }
 
     @Test
-    void shouldAddAndTakeAwayPromises() {
+    void shouldAddAndRemoveGuarantees() {
         assertThat(guarantees
                         .with(Guarantee.RELIABLE)
                         .without(Guarantee.ORDERED)
@@ -32,7 +32,7 @@ final class GuaranteesTest {
     }
 
     @Test
-    void shouldRefuseALivenessTimeThatMeansNothing() {
+    void shouldRequireLivenessTimeoutExactlyWhenConnected() {
         assertThat(Guarantees.connected(1, 5, Guarantee.ORDERED).all())
                 .containsExactlyInAnyOrder(Guarantee.ORDERED, Guarantee.CONNECTED);
         assertThatThrownBy(() -> new Guarantees(Set.of(Guarantee.ORDERED), 5, 1))
@@ -43,7 +43,7 @@ final class GuaranteesTest {
     }
 
     @Test
-    void shouldRefuseALongestMessageOfNothing() {
+    void shouldRejectZeroMaxMessageLength() {
         assertThatThrownBy(() -> Guarantees.of(0))
                 .isInstanceOf(TransportException.class)
                 .hasMessage("maxMessageBytes=0 must be at least 1");
@@ -57,36 +57,38 @@ final class GuaranteesTest {
     }
 
     @Test
-    void shouldLetTheCallerDriveWhereThatIsOfferedAndNothingElseIsAskedFor() {
-        final DrivingSupport mixed = new DrivingSupport(Set.of(Driving.OWN), Set.of(Driving.CALLER, Driving.OWN));
+    void shouldPreferCallerDrivenModeForAuto() {
+        final ThreadingSupport mixed = new ThreadingSupport(
+                Set.of(ThreadingMode.INTERNAL), Set.of(ThreadingMode.CALLER, ThreadingMode.INTERNAL));
 
-        assertThat(mixed.forListening(DrivingChoice.AUTO)).isEqualTo(Driving.OWN);
-        assertThat(mixed.forConnecting(DrivingChoice.AUTO)).isEqualTo(Driving.CALLER);
-        assertThat(mixed.forConnecting(DrivingChoice.OWN)).isEqualTo(Driving.OWN);
+        assertThat(mixed.serverMode(ThreadingChoice.AUTO)).isEqualTo(ThreadingMode.INTERNAL);
+        assertThat(mixed.clientMode(ThreadingChoice.AUTO)).isEqualTo(ThreadingMode.CALLER);
+        assertThat(mixed.clientMode(ThreadingChoice.INTERNAL)).isEqualTo(ThreadingMode.INTERNAL);
     }
 
     @Test
-    void shouldSayWhichWayOfDrivingIsNotOffered() {
-        final DrivingSupport mixed = new DrivingSupport(Set.of(Driving.OWN), Set.of(Driving.CALLER));
+    void shouldRejectUnsupportedThreadingMode() {
+        final ThreadingSupport mixed =
+                new ThreadingSupport(Set.of(ThreadingMode.INTERNAL), Set.of(ThreadingMode.CALLER));
 
-        assertThatThrownBy(() -> mixed.forListening(DrivingChoice.CALLER))
+        assertThatThrownBy(() -> mixed.serverMode(ThreadingChoice.CALLER))
                 .isInstanceOf(TransportException.class)
                 .hasMessage(
-                        "option driving=caller is not offered at the listening end of this transport: it offers own");
-        assertThatThrownBy(() -> mixed.forConnecting(DrivingChoice.OWN))
+                        "option threading=caller is not supported on the server side of this transport; supported: internal");
+        assertThatThrownBy(() -> mixed.clientMode(ThreadingChoice.INTERNAL))
                 .hasMessage(
-                        "option driving=own is not offered at the connecting end of this transport: it offers caller");
-        assertThatThrownBy(() -> new DrivingSupport(Set.of(), Set.of(Driving.OWN)))
-                .hasMessage("a transport must offer at least one way of driving at each end");
+                        "option threading=internal is not supported on the client side of this transport; supported: caller");
+        assertThatThrownBy(() -> new ThreadingSupport(Set.of(), Set.of(ThreadingMode.INTERNAL)))
+                .hasMessage("a transport must support at least one threading mode on each side");
     }
 
     @Test
-    void shouldGiveAReasonForWhatIsNotAvailableAndForNothingElse() {
-        assertThat(Availability.yes().isAvailable()).isTrue();
-        assertThat(Availability.no("no kernel").reason()).isEqualTo("no kernel");
-        assertThatThrownBy(() -> Availability.no(""))
+    void shouldRequireReasonExactlyWhenUnavailable() {
+        assertThat(Availability.available().isAvailable()).isTrue();
+        assertThat(Availability.unavailable("no kernel").reason()).isEqualTo("no kernel");
+        assertThatThrownBy(() -> Availability.unavailable(""))
                 .isInstanceOf(TransportException.class)
-                .hasMessage("a reason belongs to what is not available, and only to that");
+                .hasMessage("reason must be empty if available, and non-empty if unavailable");
         assertThatThrownBy(() -> new Availability(true, "why")).isInstanceOf(TransportException.class);
     }
 }

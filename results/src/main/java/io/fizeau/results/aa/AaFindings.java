@@ -1,13 +1,13 @@
 package io.fizeau.results.aa;
 
-import io.fizeau.results.compare.Comparison;
-import io.fizeau.results.compare.Comparison.Samples;
+import io.fizeau.results.compare.ComparisonSamples;
+import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
-import io.fizeau.results.document.Grid.Column;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.stats.DetectableEffect;
 import io.fizeau.results.stats.Proportion;
 import java.util.ArrayList;
@@ -19,13 +19,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a run with identical variants shows about the machine: the false-positive rate and the detectable difference.
+ * The results of an A/A run: the host's false-positive rate and the minimum detectable difference.
  *
- * @param comparisons those of each scenario's lead metric that have two valid sides and at least two paired rounds.
+ * @param comparisons the comparisons of each scenario's lead metric that have two valid sides and at least two paired
+ *     rounds.
  */
-public record AaFindings(RunEvaluation evaluation, List<Comparison> comparisons) {
+public record AaFindings(RunEvaluation evaluation, List<MetricComparison> comparisons) {
     private static final int BLOCK_ROUNDS = 6;
-    private static final List<Integer> ROUNDS = List.of(6, 10, 20, 50);
+    private static final List<Integer> ROUND_COUNTS = List.of(6, 10, 20, 50);
 
     /** Returns the findings, or empty if the run is not an A/A run. */
     public static Optional<AaFindings> of(final RunEvaluation evaluation) {
@@ -38,30 +39,31 @@ public record AaFindings(RunEvaluation evaluation, List<Comparison> comparisons)
                         .flatMap(scenario -> scenario.members().stream()
                                 .flatMap(member ->
                                         evaluation.comparison(member, evaluation.leadMetric(scenario)).stream()))
-                        .filter(comparison ->
-                                comparison.quotient() > 0 && comparison.ratio().pairs() >= 2)
+                        .filter(comparison -> comparison.reportedRatio() > 0
+                                && comparison.ratio().pairs() >= 2)
                         .toList()));
     }
 
     /** Returns how often a paired test over a block of rounds is significant without correction. No round is used twice. */
     public Proportion falsePositives() {
-        return significant(samples -> blocks(samples.baseline().size(), BLOCK_ROUNDS)
-                .map(block -> new Samples(true, block.of(samples.baseline()), block.of(samples.candidate()))));
+        return significanceRate(samples -> blocks(samples.baseline().size(), BLOCK_ROUNDS)
+                .map(block ->
+                        new ComparisonSamples(true, block.of(samples.baseline()), block.of(samples.candidate()))));
     }
 
     /** Returns how often earlier rounds of the baseline differ from later ones, as two consecutive runs would. */
     public Proportion falsePositivesWithoutInterleaving() {
-        return significant(samples -> blocks(samples.baseline().size(), 2 * BLOCK_ROUNDS)
+        return significanceRate(samples -> blocks(samples.baseline().size(), 2 * BLOCK_ROUNDS)
                 .map(block -> block.of(samples.baseline()))
-                .map(values -> new Samples(
+                .map(values -> new ComparisonSamples(
                         false,
                         values.subList(0, values.size() / 2),
                         values.subList(values.size() / 2, values.size()))));
     }
 
-    private Proportion significant(final Function<Samples, Stream<Samples>> split) {
+    private Proportion significanceRate(final Function<ComparisonSamples, Stream<ComparisonSamples>> split) {
         final List<Double> pValues = comparisons.stream()
-                .map(Comparison::samples)
+                .map(MetricComparison::samples)
                 .flatMap(split)
                 .map(samples -> samples.ratio().pValue())
                 .filter(p -> !p.isNaN())
@@ -88,27 +90,27 @@ public record AaFindings(RunEvaluation evaluation, List<Comparison> comparisons)
         comparisons.stream()
                 .max(Comparator.comparingDouble(comparison -> comparison.ratio().sdLog()))
                 .ifPresent(noisiest -> sentences.add("Detectable difference of a single test with "
-                        + Figures.counted(noisiest.ratio().pairs(), "round") + ": "
-                        + Figures.percent(noisiest.ratio().detectableEffect(1)) + " in the noisiest scenario ("
+                        + NumberFormats.pluralize(noisiest.ratio().pairs(), "round") + ": "
+                        + NumberFormats.percent(noisiest.ratio().detectableEffect(1)) + " in the noisiest scenario ("
                         + name(noisiest) + ")."));
         return sentences;
     }
 
     private static String rate(final Proportion rate) {
-        return rate.hits() + " of " + Figures.counted(rate.trials(), "test") + " (95 % CI "
-                + Figures.percent(rate.low()) + " to " + Figures.percent(rate.high()) + ')';
+        return rate.successes() + " of " + NumberFormats.pluralize(rate.trials(), "test") + " (95 % CI "
+                + NumberFormats.percent(rate.low()) + " to " + NumberFormats.percent(rate.high()) + ')';
     }
 
     /** Returns the detectable difference of each comparison for several numbers of rounds. */
     public Grid table() {
         final Grid grid = new Grid(Stream.concat(
-                        Stream.of(Column.left("detectable difference (80 % power)")),
-                        ROUNDS.stream().map(rounds -> Column.right(rounds + " rounds")))
-                .toArray(Column[]::new));
+                        Stream.of(GridColumn.left("detectable difference (80 % power)")),
+                        ROUND_COUNTS.stream().map(rounds -> GridColumn.right(rounds + " rounds")))
+                .toArray(GridColumn[]::new));
         comparisons.forEach(comparison -> grid.add(Stream.concat(
                         Stream.of(name(comparison)),
-                        ROUNDS.stream()
-                                .map(rounds -> Figures.percent(DetectableEffect.relative(
+                        ROUND_COUNTS.stream()
+                                .map(rounds -> NumberFormats.percent(DetectableEffect.relative(
                                         comparison.ratio().sdLog(), rounds))))
                 .toList()));
         return grid;
@@ -123,13 +125,13 @@ public record AaFindings(RunEvaluation evaluation, List<Comparison> comparisons)
 
     private static Fields fields(final Proportion rate) {
         return new Fields()
-                .with("significant", rate.hits())
+                .with("significant", rate.successes())
                 .with("tests", rate.trials())
                 .with("low", rate.low())
                 .with("high", rate.high());
     }
 
-    private String name(final Comparison comparison) {
+    private String name(final MetricComparison comparison) {
         return evaluation.scenario(comparison.row()).fullTitle() + ", "
                 + comparison.metric().label();
     }

@@ -1,4 +1,4 @@
-/** What a machine calls a difference where there is none, and how small a difference it could see. */
+/** A/A analysis: a host's false-positive rate and minimum detectable difference. */
 @NullMarked
 package io.fizeau.results.aa;
 

@@ -2,7 +2,6 @@ package io.fizeau.results.artifact;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.stats.RatioEstimate;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,142 +10,84 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A statement of the docs about what was measured, with what would show that it no longer holds.
+ * A statement in the docs about a measurement, with the criterion that verifies it.
  *
- * @param id names it in the table.
+ * @param id the name in the verdict table.
  * @param doc the page, relative to the working tree.
- * @param quote the words of the page, as they stand there but for line breaks.
- * @param test what to measure and how far off it may be; empty for a claim that no reference run can show.
- * @param why for a claim that is only recorded: what it would take to see it again.
+ * @param quote the page's exact text, ignoring line breaks.
+ * @param criterion the criterion; empty if no reference run can verify the claim.
+ * @param reproductionNote for a claim without a criterion, what is needed to reproduce it.
  */
-record Claim(String id, String doc, String quote, Optional<Test> test, String why) {
+record Claim(String id, String doc, String quote, Optional<ClaimCriterion> criterion, String reproductionNote) {
     static final String SCHEMA = "fizeau.claims/1";
 
-    private static final String MEASURE = "measure";
+    private static final String METRIC_KEY = "measure";
 
     /**
-     * What a claim is held against.
+     * Reads a claims file.
      *
-     * @param run the reference run.
-     * @param figure whose value is claimed.
-     * @param over what it is divided by, fork by fork of a round; empty where the value itself is claimed.
-     * @param unit of the value: that of the measure, or {@code x} for a ratio.
-     * @param low the least that is within the claim, {@code -Infinity} without such a limit.
-     * @param high the most, {@code Infinity} without such a limit.
-     */
-    record Test(String run, Figure figure, Optional<Figure> over, String unit, double low, double high) {}
-
-    /**
-     * A measure of a row.
-     *
-     * @param benchmark as {@code Class.method}.
-     * @param params that the row must have, with these values; others do not matter as long as one row is left.
-     * @param measure its name.
-     */
-    record Figure(String benchmark, Map<String, String> params, String measure) {
-        Figure {
-            params = Map.copyOf(params);
-        }
-
-        @Override
-        public String toString() {
-            return measure + " of " + benchmark + " " + new TreeMap<>(params);
-        }
-    }
-
-    /**
-     * Reads claims.
-     *
-     * @throws ResultsException one line that names the file and what is wrong with it.
+     * @throws ResultsException if the file is unreadable or invalid.
      */
     static List<Claim> read(final Path claims) {
-        final ArtifactFile file = ArtifactFile.read(claims, SCHEMA);
-        final List<Claim> read = new ArrayList<>();
+        final ArtifactJsonFile file = ArtifactJsonFile.read(claims, SCHEMA);
+        final List<Claim> parsed = new ArrayList<>();
         for (final JsonNode node : file.list("claims")) {
             final String id = file.text(node, "a claim", "id");
-            final String of = "claim " + id;
-            if (read.stream().anyMatch(claim -> claim.id().equals(id))) {
-                throw file.wrong("has " + of + " twice");
+            final String context = "claim " + id;
+            if (parsed.stream().anyMatch(claim -> claim.id().equals(id))) {
+                throw file.invalid("has " + context + " twice");
             }
             final boolean isRecorded = node.has("recorded");
-            read.add(new Claim(
+            parsed.add(new Claim(
                     id,
-                    file.text(node, of, "doc"),
-                    file.text(node, of, "quote"),
-                    isRecorded ? Optional.empty() : Optional.of(test(file, node, of)),
-                    isRecorded ? file.text(node, of, "recorded") : ""));
+                    file.text(node, context, "doc"),
+                    file.text(node, context, "quote"),
+                    isRecorded ? Optional.empty() : Optional.of(parseCriterion(file, node, context)),
+                    isRecorded ? file.text(node, context, "recorded") : ""));
         }
-        return List.copyOf(read);
+        return List.copyOf(parsed);
     }
 
-    private static Test test(final ArtifactFile file, final JsonNode node, final String of) {
-        final Figure figure = figure(file, node, of, Map.of(), file.text(node, of, MEASURE));
-        final Optional<Figure> over = node.has("over")
-                ? Optional.of(figure(file, node.path("over"), of, figure.params(), figure.measure()))
+    private static ClaimCriterion parseCriterion(
+            final ArtifactJsonFile file, final JsonNode node, final String context) {
+        final MetricSelector selector =
+                parseSelector(file, node, context, Map.of(), file.text(node, context, METRIC_KEY));
+        final Optional<MetricSelector> denominator = node.has("over")
+                ? Optional.of(parseSelector(file, node.path("over"), context, selector.params(), selector.metricName()))
                 : Optional.empty();
         double low = Double.NEGATIVE_INFINITY;
         double high = Double.POSITIVE_INFINITY;
         if (node.has("value")) {
-            final double value = file.number(node, of, "value");
-            final double tolerance = file.number(node, of, "tolerance");
+            final double value = file.number(node, context, "value");
+            final double tolerance = file.number(node, context, "tolerance");
             low = value / (1 + tolerance);
             high = value * (1 + tolerance);
         }
         if (node.has("atLeast")) {
-            low = file.number(node, of, "atLeast");
+            low = file.number(node, context, "atLeast");
         }
         if (node.has("atMost")) {
-            high = file.number(node, of, "atMost");
+            high = file.number(node, context, "atMost");
         }
         if (!(low <= high) || (Double.isInfinite(low) && Double.isInfinite(high))) {
-            throw file.wrong(of + " has neither a value with a tolerance nor atLeast or atMost");
+            throw file.invalid(context + " has neither a value with a tolerance nor atLeast or atMost");
         }
-        return new Test(file.text(node, of, "run"), figure, over, file.text(node, of, "unit"), low, high);
+        return new ClaimCriterion(
+                file.text(node, context, "run"), selector, denominator, file.text(node, context, "unit"), low, high);
     }
 
-    /** What {@code over} leaves out is that of the figure itself. */
-    private static Figure figure(
-            final ArtifactFile file,
+    /** Parses a selector. A denominator inherits omitted parameters and the metric from its numerator. */
+    private static MetricSelector parseSelector(
+            final ArtifactJsonFile file,
             final JsonNode node,
-            final String of,
-            final Map<String, String> inherited,
-            final String measure) {
-        final Map<String, String> params = new TreeMap<>(inherited);
-        params.putAll(ArtifactFile.texts(node.path("params")));
-        return new Figure(
-                file.text(node, of, "benchmark"), params, node.has(MEASURE) ? file.text(node, of, MEASURE) : measure);
+            final String context,
+            final Map<String, String> inheritedParams,
+            final String metricName) {
+        final Map<String, String> params = new TreeMap<>(inheritedParams);
+        params.putAll(ArtifactJsonFile.texts(node.path("params")));
+        return new MetricSelector(
+                file.text(node, context, "benchmark"),
+                params,
+                node.has(METRIC_KEY) ? file.text(node, context, METRIC_KEY) : metricName);
     }
-
-    /** Whether a claim of the docs still holds. */
-    enum ClaimVerdict {
-        /** The whole interval is within what is claimed. */
-        HOLDS("HOLDS"),
-        /** The whole interval is outside of it, the page no longer says it, or its run or row is not there. */
-        BROKEN("BROKEN"),
-        /** The interval reaches across a limit, or the row is invalid. */
-        CANNOT_TELL("CANNOT TELL"),
-        /** No reference run can show it. */
-        RECORDED("recorded");
-
-        private final String words;
-
-        ClaimVerdict(final String words) {
-            this.words = words;
-        }
-
-        @Override
-        public String toString() {
-            return words;
-        }
-    }
-
-    /**
-     * A claim, and what the reference says to it.
-     *
-     * @param claim of the docs.
-     * @param verdict whether it holds.
-     * @param measured the geometric mean over forks with its 95 % interval, empty where nothing was found.
-     * @param why what a reader should know; empty for a claim that simply holds.
-     */
-    record ClaimResult(Claim claim, ClaimVerdict verdict, Optional<RatioEstimate> measured, String why) {}
 }

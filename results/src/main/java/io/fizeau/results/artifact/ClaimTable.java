@@ -1,7 +1,5 @@
 package io.fizeau.results.artifact;
 
-import io.fizeau.results.artifact.Claim.ClaimResult;
-import io.fizeau.results.artifact.Claim.ClaimVerdict;
 import io.fizeau.results.stats.RatioEstimate;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -10,20 +8,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Writes what came of the claims: a line for each, broken ones last, where a reader's eye is. Stateless. */
+/** Formats claim results, one per line. Broken claims come last, where they are most visible. Stateless. */
 final class ClaimTable {
     private static final List<ClaimVerdict> ORDER =
-            List.of(ClaimVerdict.RECORDED, ClaimVerdict.HOLDS, ClaimVerdict.CANNOT_TELL, ClaimVerdict.BROKEN);
+            List.of(ClaimVerdict.RECORDED, ClaimVerdict.HOLDS, ClaimVerdict.INCONCLUSIVE, ClaimVerdict.BROKEN);
 
     private ClaimTable() {}
 
     static List<String> of(final List<ClaimResult> results) {
-        final int id = width(results.stream().map(result -> result.claim().id()).toList());
-        final int claimed = width(results.stream().map(ClaimTable::claimed).toList());
+        final int idWidth =
+                width(results.stream().map(result -> result.claim().id()).toList());
+        final int claimedWidth = width(results.stream().map(ClaimTable::claimed).toList());
         final List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "%-11s  %-" + id + "s  %-" + claimed + "s  measured (95 %%)",
+                "%-12s  %-" + idWidth + "s  %-" + claimedWidth + "s  measured (95 %%)",
                 "verdict",
                 "claim",
                 "claimed"));
@@ -32,7 +31,7 @@ final class ClaimTable {
                     .filter(result -> result.verdict() == verdict)
                     .map(result -> String.format(
                                     Locale.ROOT,
-                                    "%-11s  %-" + id + "s  %-" + claimed + "s  %s",
+                                    "%-12s  %-" + idWidth + "s  %-" + claimedWidth + "s  %s",
                                     verdict,
                                     result.claim().id(),
                                     claimed(result),
@@ -42,7 +41,7 @@ final class ClaimTable {
         }
         results.stream()
                 .filter(result -> result.verdict() == ClaimVerdict.BROKEN)
-                .forEach(result -> lines.addAll(story(result)));
+                .forEach(result -> lines.addAll(details(result)));
         lines.add(summary(results));
         return lines;
     }
@@ -52,13 +51,13 @@ final class ClaimTable {
     }
 
     private static String claimed(final ClaimResult result) {
-        final Optional<Claim.Test> test = result.claim().test();
-        if (test.isEmpty()) {
+        final Optional<ClaimCriterion> criterion = result.claim().criterion();
+        if (criterion.isEmpty()) {
             return "";
         }
-        final double low = test.get().low();
-        final double high = test.get().high();
-        final String unit = test.get().unit();
+        final double low = criterion.get().low();
+        final double high = criterion.get().high();
+        final String unit = criterion.get().unit();
         if (Double.isInfinite(low)) {
             return "at most " + quantity(high, unit);
         }
@@ -68,31 +67,34 @@ final class ClaimTable {
     }
 
     private static String measured(final ClaimResult result) {
-        final String why = result.verdict() == ClaimVerdict.BROKEN ? "" : result.why();
-        if (result.measured().isEmpty()) {
-            return result.verdict() == ClaimVerdict.RECORDED ? "not by this command: " + why : why;
+        final String explanation = result.verdict() == ClaimVerdict.BROKEN ? "" : result.explanation();
+        if (result.estimate().isEmpty()) {
+            return result.verdict() == ClaimVerdict.RECORDED ? "not checked: " + explanation : explanation;
         }
-        final RatioEstimate measured = result.measured().get();
-        final String unit = result.claim().test().map(Claim.Test::unit).orElse("");
+        final RatioEstimate measured = result.estimate().get();
+        final String unit = result.claim().criterion().map(ClaimCriterion::unit).orElse("");
         return quantity(measured.ratio(), unit)
                 + (measured.pairs() < 2
                         ? ""
                         : " (" + quantity(measured.low(), unit) + " to " + quantity(measured.high(), unit) + ", "
                                 + measured.pairs() + " forks)")
-                + (why.isEmpty() ? "" : "; " + why);
+                + (explanation.isEmpty() ? "" : "; " + explanation);
     }
 
-    private static List<String> story(final ClaimResult result) {
+    private static List<String> details(final ClaimResult result) {
         final List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add(result.verdict() + " " + result.claim().id() + ", "
                 + result.claim().doc() + ": \"" + result.claim().quote() + "\"");
         result.claim()
-                .test()
-                .ifPresent(test -> lines.add("  " + test.run() + ": " + test.figure()
-                        + test.over().map(over -> ", over " + over).orElse("")));
-        if (!result.why().isEmpty()) {
-            lines.add("  " + result.why());
+                .criterion()
+                .ifPresent(criterion -> lines.add("  " + criterion.run() + ": " + criterion.selector()
+                        + criterion
+                                .denominator()
+                                .map(denominator -> ", over " + denominator)
+                                .orElse("")));
+        if (!result.explanation().isEmpty()) {
+            lines.add("  " + result.explanation());
         }
         return lines;
     }
@@ -108,19 +110,19 @@ final class ClaimTable {
         return "\n" + text;
     }
 
-    /** Times and rates get the prefix that suits them. */
+    /** Formats a value, scaling times and rates with an SI prefix. */
     private static String quantity(final double value, final String unit) {
         return switch (unit) {
             case "ns" ->
                 value >= 1e6
-                        ? plain(value / 1e6) + " ms"
-                        : value >= 1e3 ? plain(value / 1e3) + " us" : plain(value) + " ns";
-            case "1/s" -> value >= 1e6 ? plain(value / 1e6) + " M/s" : plain(value / 1e3) + " k/s";
-            default -> plain(value) + ' ' + unit;
+                        ? threeDigits(value / 1e6) + " ms"
+                        : value >= 1e3 ? threeDigits(value / 1e3) + " us" : threeDigits(value) + " ns";
+            case "1/s" -> value >= 1e6 ? threeDigits(value / 1e6) + " M/s" : threeDigits(value / 1e3) + " k/s";
+            default -> threeDigits(value) + ' ' + unit;
         };
     }
 
-    private static String plain(final double value) {
+    private static String threeDigits(final double value) {
         return Double.isFinite(value)
                 ? new BigDecimal(value).round(new MathContext(3)).toPlainString()
                 : "-";

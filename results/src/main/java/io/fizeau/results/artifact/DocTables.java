@@ -1,6 +1,5 @@
 package io.fizeau.results.artifact;
 
-import io.fizeau.results.artifact.ReferenceRuns.StepResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,33 +12,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables in the docs that a command printed. They stand between {@code <!-- fizeau: ARGUMENTS -->} and
- * {@code <!-- /fizeau -->}, and are replaced by what {@code ./fizeau ARGUMENTS} prints now. With {@code ARGUMENTS | part 2} a
- * page shows only the second of the parts that blank lines separate. A command that fails, or prints no such part, leaves what
- * is there. One thread.
+ * Refreshes generated tables in the docs. The text between {@code <!-- fizeau: ARGUMENTS -->} and
+ * {@code <!-- /fizeau -->} is replaced with the output of {@code ./fizeau ARGUMENTS}. {@code ARGUMENTS | part 2}
+ * selects the second of the sections separated by blank lines. If the command fails or has no such section, the table
+ * is kept. Not thread-safe.
  */
 final class DocTables {
     private static final Pattern BLOCK =
             Pattern.compile("(<!-- fizeau: (.+?)(?: \\| part (\\d))? -->\n)(.*?)(<!-- /fizeau -->)", Pattern.DOTALL);
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration INACTIVITY_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Path home;
+    private final Path projectRoot;
     private final CommandRunner runner;
 
-    DocTables(final Path home, final CommandRunner runner) {
-        this.home = home;
+    DocTables(final Path projectRoot, final CommandRunner runner) {
+        this.projectRoot = projectRoot;
         this.runner = runner;
     }
 
-    /** {@code README.md} and each page in {@code docs} and its folders. */
-    static List<Path> pages(final Path home) throws IOException {
+    /** Returns {@code README.md} and all Markdown files under {@code docs}. */
+    static List<Path> pages(final Path projectRoot) throws IOException {
         final List<Path> pages = new ArrayList<>();
-        if (Files.exists(home.resolve("README.md"))) {
-            pages.add(home.resolve("README.md"));
+        if (Files.exists(projectRoot.resolve("README.md"))) {
+            pages.add(projectRoot.resolve("README.md"));
         }
-        if (Files.isDirectory(home.resolve("docs"))) {
-            try (Stream<Path> inside = Files.walk(home.resolve("docs"))) {
-                inside.filter(page -> page.toString().endsWith(".md")).sorted().forEach(pages::add);
+        if (Files.isDirectory(projectRoot.resolve("docs"))) {
+            try (Stream<Path> paths = Files.walk(projectRoot.resolve("docs"))) {
+                paths.filter(page -> page.toString().endsWith(".md")).sorted().forEach(pages::add);
             }
         }
         return pages;
@@ -47,42 +46,46 @@ final class DocTables {
 
     List<StepResult> refresh() throws IOException {
         final List<StepResult> results = new ArrayList<>();
-        for (final Path page : pages(home)) {
+        for (final Path page : pages(projectRoot)) {
             refresh(page, results);
         }
         return results;
     }
 
     private void refresh(final Path page, final List<StepResult> results) throws IOException {
-        final String old = Files.readString(page);
-        final Matcher block = BLOCK.matcher(old);
+        final String original = Files.readString(page);
+        final Matcher block = BLOCK.matcher(original);
         final StringBuilder text = new StringBuilder();
         while (block.find()) {
             final String arguments = block.group(2).strip();
-            final String name = home.relativize(page) + ": " + arguments;
+            final String name = projectRoot.relativize(page) + ": " + arguments;
             final List<String> command = new ArrayList<>();
-            command.add(home.resolve("fizeau").toString());
+            command.add(projectRoot.resolve("fizeau").toString());
             command.addAll(List.of(arguments.split(" +")));
-            final CommandRunner.Ended ended = runner.run(command, ReferenceRuns.log(home, "table"), LIMIT, line -> {});
-            final String printed = part(block.group(3), ended.output().strip());
-            if (ended.status() == 0 && !printed.isEmpty()) {
+            final CommandExit exit =
+                    runner.run(command, ReferenceRuns.log(projectRoot, "table"), INACTIVITY_TIMEOUT, line -> {});
+            final String table = part(block.group(3), exit.output().strip());
+            if (exit.status() == 0 && !table.isEmpty()) {
                 block.appendReplacement(
                         text,
-                        Matcher.quoteReplacement(block.group(1) + "```text\n" + printed + "\n```\n" + block.group(5)));
-                results.add(StepResult.done(name, "written"));
+                        Matcher.quoteReplacement(block.group(1) + "```text\n" + table + "\n```\n" + block.group(5)));
+                results.add(StepResult.succeeded(name, "written"));
             } else {
                 block.appendReplacement(text, Matcher.quoteReplacement(block.group()));
-                final String why = ended.status() == 0 ? "it printed nothing to show" : ended.inWords();
-                results.add(StepResult.failed(name, why + "; the old table is kept"));
+                final String reason = exit.status() == 0 ? "it printed nothing to show" : exit.describe();
+                results.add(StepResult.failed(name, reason + "; the old table is kept"));
             }
         }
         block.appendTail(text);
-        if (!text.toString().equals(old)) {
+        if (!text.toString().equals(original)) {
             Files.writeString(page, text);
         }
     }
 
-    /** What the page shows of the output: all of it without a number, nothing if there is no such part. */
+    /**
+     * Returns the numbered section of the output: all of it if the number is null, or an empty string if there is no
+     * such section.
+     */
     private static String part(final @Nullable String number, final String output) {
         if (number == null) {
             return output;

@@ -1,49 +1,55 @@
 package io.fizeau.results.artifact;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fizeau.results.artifact.Artifact.ArtifactProfile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A run that belongs to the reference.
+ * The specification of a reference run.
  *
- * @param name the value for {@code --only}, and the name of its archive.
- * @param what one line on what it is for.
- * @param minutes how long it is expected to take.
+ * @param name the value for {@code --only}, and the name of the archive.
+ * @param description a one-line description.
+ * @param minutes the expected duration.
  * @param command the arguments of {@code ./fizeau}.
  */
-record PlannedRun(String name, String what, double minutes, List<String> command) {
+record PlannedRun(String name, String description, double minutes, List<String> command) {
     static final String SCHEMA = "fizeau.artifact-plan/1";
 
-    /** What {@code plan.json} says, in its order. */
+    /** Reads the runs of {@code plan.json} in file order. */
     static List<PlannedRun> read(final Path plan, final ArtifactProfile profile) {
-        final ArtifactFile file = ArtifactFile.read(plan, SCHEMA);
+        final ArtifactJsonFile file = ArtifactJsonFile.read(plan, SCHEMA);
         final List<PlannedRun> runs = new ArrayList<>();
         for (final JsonNode node : file.list("runs")) {
             final String name = file.text(node, "a run", "name");
-            final String of = "run " + name;
+            final String context = "run " + name;
             if (runs.stream().anyMatch(run -> run.name().equals(name))) {
-                throw file.wrong("names the run " + name + " twice");
+                throw file.invalid("names the run " + name + " twice");
             }
-            final JsonNode how = node.path(profile.label());
-            final List<String> command =
-                    how.path("command").valueStream().map(JsonNode::asText).toList();
+            final JsonNode profileNode = node.path(profile.label());
+            final List<String> command = profileNode
+                    .path("command")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
             if (command.isEmpty()) {
-                throw file.wrong(of + " has no command for the profile " + profile.label());
+                throw file.invalid(context + " has no command for the profile " + profile.label());
             }
-            runs.add(new PlannedRun(name, file.text(node, of, "what"), file.number(how, of, "minutes"), command));
+            runs.add(new PlannedRun(
+                    name,
+                    file.text(node, context, "description"),
+                    file.number(profileNode, context, "minutes"),
+                    command));
         }
         return List.copyOf(runs);
     }
 
-    /** The whole arguments: redacted, and to a folder of its own, before the options for JMH. */
+    /** Returns the arguments with the redaction, label and output options inserted before any JMH options. */
     List<String> arguments(final String out) {
-        final int options = command.contains("--") ? command.indexOf("--") : command.size();
-        final List<String> whole = new ArrayList<>(command.subList(0, options));
-        whole.addAll(List.of("--redact", "--label", name, "--out", out));
-        whole.addAll(command.subList(options, command.size()));
-        return whole;
+        final int separatorIndex = command.contains("--") ? command.indexOf("--") : command.size();
+        final List<String> arguments = new ArrayList<>(command.subList(0, separatorIndex));
+        arguments.addAll(List.of("--redact", "--label", name, "--out", out));
+        arguments.addAll(command.subList(separatorIndex, command.size()));
+        return arguments;
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Makes the committed reference runs anew, and with them every figure and table of the docs, and says for each claim of the docs
- * whether it still holds.
+ * Regenerates the committed reference runs and all figures and tables of the docs, and checks the claims in the docs.
  */
 @NullMarked
 package io.fizeau.results.artifact;

@@ -1,11 +1,10 @@
 package io.fizeau.results.choose;
 
-import io.fizeau.results.choose.Requirements.Limit;
 import io.fizeau.results.metric.ForkMetric;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.Measures;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
@@ -17,33 +16,37 @@ import java.util.List;
  *
  * @param value the metric in ns, aggregated over the forks as in the tables of a run.
  * @param worstNs the highest upper bound of any fork; infinite if lost messages determine the percentile.
- * @param within the number of forks that meet the limit.
- * @param beyond the number of forks that exceed it. The remaining forks are undecided.
+ * @param forksWithin the number of forks that meet the limit.
+ * @param forksBeyond the number of forks that exceed it. The remaining forks are undecided.
  */
-record LimitCheck(Limit limit, MetricValue value, double worstNs, int within, int beyond) {
-    static LimitCheck of(final Row row, final Limit limit) {
+record LimitCheck(MetricLimit limit, MetricValue value, double worstNs, int forksWithin, int forksBeyond) {
+    static LimitCheck of(final Row row, final MetricLimit limit) {
         final List<Metric> ordered = limit.isPercentile()
                 ? Metrics.PERCENTILES.stream().map(Metrics::percentile).toList()
                 : List.of(limit.metric());
-        final int at = ordered.indexOf(limit.metric());
+        final int limitIndex = ordered.indexOf(limit.metric());
         double worstNs = 0;
-        int within = 0;
-        int beyond = 0;
-        for (final ForkResult fork : row.okForks()) {
+        int forksWithin = 0;
+        int forksBeyond = 0;
+        for (final ForkResult fork : row.successfulForks()) {
             double lowNs = 0;
             double highNs = Double.POSITIVE_INFINITY;
             for (int i = 0; i < ordered.size(); i++) {
                 final double valueNs = certainNs(row, fork, ordered.get(i));
-                lowNs = i <= at && valueNs > lowNs ? valueNs : lowNs;
+                lowNs = i <= limitIndex && valueNs > lowNs ? valueNs : lowNs;
                 final double boundNs = Double.isNaN(valueNs) ? withScheduleLagNs(row, fork, ordered.get(i)) : valueNs;
-                highNs = i >= at && boundNs < highNs ? boundNs : highNs;
+                highNs = i >= limitIndex && boundNs < highNs ? boundNs : highNs;
             }
             worstNs = Math.max(worstNs, highNs);
-            within += highNs <= limit.limitNs() ? 1 : 0;
-            beyond += lowNs > limit.limitNs() ? 1 : 0;
+            forksWithin += highNs <= limit.limitNs() ? 1 : 0;
+            forksBeyond += lowNs > limit.limitNs() ? 1 : 0;
         }
         return new LimitCheck(
-                limit, MetricValue.of(Measures.read(row, limit.metric()), row.okForks()), worstNs, within, beyond);
+                limit,
+                MetricValue.of(RowMetrics.read(row, limit.metric()), row.successfulForks()),
+                worstNs,
+                forksWithin,
+                forksBeyond);
     }
 
     /** Returns the unused fraction of the limit in the worst fork; negative if the limit may be exceeded. */
@@ -53,8 +56,8 @@ record LimitCheck(Limit limit, MetricValue value, double worstNs, int within, in
 
     /** Returns NaN for an absent or uncertain value, and infinity for a percentile among the lost messages. */
     private static double certainNs(final Row row, final ForkResult fork, final Metric metric) {
-        final ForkMetric reader = Measures.read(row, metric).ofFork();
-        if (reader.isCensored(fork) || isAmongLostRoundTrips(row, fork, new Limit(metric, 1))) {
+        final ForkMetric reader = RowMetrics.read(row, metric).forkMetric();
+        if (reader.isCensored(fork) || isAmongLostRoundTrips(row, fork, new MetricLimit(metric, 1))) {
             return Double.POSITIVE_INFINITY;
         }
         return reader.isUncertain(fork) ? Double.NaN : reader.applyAsDouble(fork);
@@ -66,7 +69,7 @@ record LimitCheck(Limit limit, MetricValue value, double worstNs, int within, in
     }
 
     /** JMH samples a subset of the round trips, so this overestimates the lost fraction. */
-    private static boolean isAmongLostRoundTrips(final Row row, final ForkResult fork, final Limit limit) {
+    private static boolean isAmongLostRoundTrips(final Row row, final ForkResult fork, final MetricLimit limit) {
         final double lost = ForkMetrics.count(fork, ForkMetrics.LOST);
         return limit.isPercentile()
                 && !OpenLoopMetrics.isOpenLoop(row)

@@ -1,9 +1,7 @@
 package io.fizeau.results.choose;
 
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.document.Figures;
-import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.document.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -28,42 +26,42 @@ public record Requirements(
         double loss,
         double bandwidthMbit,
         String data,
-        List<Limit> limits,
+        List<MetricLimit> limits,
         List<String> guarantees) {
     private static final double BITS_PER_MBIT = 1e6;
 
     /** Returns a copy with a bandwidth limit, which also requires {@code cross-host}. */
-    Requirements over(final double mbit, final String kindOfData) {
+    Requirements withBandwidth(final double mbit, final String dataType) {
         final List<String> required = Stream.concat(guarantees.stream(), Stream.of("cross-host"))
                 .distinct()
                 .toList();
-        return new Requirements(ratePerSecond, sizeBytes, rttNs, loss, mbit, kindOfData, limits, required);
+        return new Requirements(ratePerSecond, sizeBytes, rttNs, loss, mbit, dataType, limits, required);
     }
 
     /** Returns the uncompressed payload rate; 0 for a closed loop. */
-    double neededMbit() {
+    double requiredMbit() {
         return ratePerSecond.orElse(0) * sizeBytes * Byte.SIZE / BITS_PER_MBIT;
     }
 
-    /** {@return whether messages cross a network that delays or loses them} */
+    /** Returns whether the network has delay or loss. */
     public boolean isImpaired() {
         return rttNs > 0 || loss > 0;
     }
 
-    /** {@return the needs in one line} */
+    /** Returns a one-line description. */
     public String text() {
         final List<String> parts = new ArrayList<>();
         ratePerSecond.ifPresentOrElse(
-                rate -> parts.add(Figures.count(rate) + "/s of " + sizeBytes + " B"),
-                () -> parts.add(sizeBytes + " B, one at a time"));
+                rate -> parts.add(NumberFormats.count(rate) + "/s of " + sizeBytes + " B"),
+                () -> parts.add(sizeBytes + " B, closed loop"));
         if (rttNs > 0) {
-            parts.add("rtt " + Figures.duration(rttNs));
+            parts.add("rtt " + NumberFormats.duration(rttNs));
         }
         if (loss > 0) {
-            parts.add("loss " + Figures.percent(loss) + " each way");
+            parts.add("loss " + NumberFormats.percent(loss) + " each way");
         }
         if (Double.isFinite(bandwidthMbit)) {
-            parts.add("a link of " + Figures.significant(bandwidthMbit) + " Mbit/s");
+            parts.add("a link of " + NumberFormats.significant(bandwidthMbit) + " Mbit/s");
         }
         if (!data.isEmpty()) {
             parts.add("data " + data);
@@ -85,24 +83,5 @@ public record Requirements(
                 .with("data", data)
                 .with("limitsNs", limitsNs)
                 .with("guarantees", guarantees);
-    }
-
-    /** An upper limit for a latency percentile or for the CPU time per message. */
-    public record Limit(Metric metric, double limitNs) {
-        boolean isPercentile() {
-            return Metrics.PERCENTILES.contains(metric.id());
-        }
-
-        /** Returns the fraction of the messages that lie beyond a percentile; 0 for the maximum. */
-        double tailFraction() {
-            return metric.equals(Metrics.MAX)
-                    ? 0
-                    : 1 - Double.parseDouble(metric.id().substring(1)) / 100;
-        }
-
-        @Override
-        public String toString() {
-            return metric.id() + " <= " + Figures.duration(limitNs);
-        }
     }
 }

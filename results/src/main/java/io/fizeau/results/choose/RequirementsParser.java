@@ -1,6 +1,5 @@
 package io.fizeau.results.choose;
 
-import io.fizeau.results.choose.Requirements.Limit;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -42,9 +41,9 @@ public final class RequirementsParser {
     private static final Pattern BANDWIDTH = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(kbit|mbit|gbit)");
     private static final Pattern DATA = Pattern.compile("text|ticks|[1-9]\\d{0,2}(\\.\\d{1,3})?");
     private static final Pattern SIZE = Pattern.compile("[1-9]\\d{0,7}");
-    /** What a link can add, both ways together; and longer than any deadline that an open loop is given. */
+    /** The max RTT of an emulated link, which also exceeds every open-loop deadline. */
     private static final double MAX_NS = 20e9;
-    /** A link loses packets in steps of this. */
+    /** The resolution of an emulated link's loss rate. */
     private static final double MIN_LOSS = 1e-6;
 
     private static final double MAX_RATE = 1e9;
@@ -57,15 +56,15 @@ public final class RequirementsParser {
     private RequirementsParser() {}
 
     /**
-     * {@return the needs} Over a network that delays or loses packets, {@code cross-host} is needed as well.
+     * Parses the requirements. A network with delay or loss implies the {@code cross-host} guarantee.
      *
-     * @param rate messages a second, such as {@code 100k}; empty for one at a time.
-     * @param size bytes of a message, such as {@code 256}.
+     * @param rate the messages per second, such as {@code 100k}; empty for a closed loop.
+     * @param size the message size in bytes, such as {@code 256}.
      * @param rtt such as {@code 2ms}; empty for none.
      * @param loss such as {@code 1%}; empty for none.
      * @param limits such as {@code p99=5ms}.
      * @param guarantees such as {@code reliable}.
-     * @throws ResultsException if one is not understood, or nothing is asked for that a measurement could answer.
+     * @throws ResultsException if a value is invalid, or neither a rate nor a limit is given.
      */
     public static Requirements parse(
             final String rate,
@@ -76,14 +75,14 @@ public final class RequirementsParser {
             final List<String> guarantees) {
         if (rate.isEmpty() && limits.isEmpty()) {
             throw new ResultsException(
-                    "nothing to measure by: give --rate, --slo or both, such as --rate 10k --slo p99=5ms;"
+                    "no performance requirement: give --rate, --slo or both, such as --rate 10k --slo p99=5ms;"
                             + " the guarantees of each transport are in 'fizeau list'");
         }
         if (!SIZE.matcher(size).matches()) {
             throw new ResultsException((size.isEmpty() ? "--size is missing" : "--size " + size + " is not allowed")
-                    + ": it takes the bytes of a message, such as --size 256");
+                    + ": it takes the message size in bytes, such as --size 256");
         }
-        final Requirements needs = new Requirements(
+        final Requirements requirements = new Requirements(
                 rate.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(rate(rate)),
                 Integer.parseInt(size),
                 rtt.isEmpty() ? 0 : time("--rtt " + rtt, rtt, true),
@@ -92,29 +91,31 @@ public final class RequirementsParser {
                 "",
                 limits(limits),
                 guarantees(guarantees));
-        return needs.isImpaired() ? needs.over(needs.bandwidthMbit(), needs.data()) : needs;
+        return requirements.isImpaired()
+                ? requirements.withBandwidth(requirements.bandwidthMbit(), requirements.data())
+                : requirements;
     }
 
     /**
-     * {@return the needs over a link of some bandwidth}
+     * Returns the requirements with a bandwidth limit and payload type added.
      *
-     * @param needs without it.
-     * @param bandwidth such as {@code 100mbit}; empty if it is no limit.
-     * @param data what the messages contain, such as {@code text}; empty if they are not to be compressed.
-     * @throws ResultsException if one is not understood.
+     * @param bandwidth such as {@code 100mbit}; empty for unlimited.
+     * @param data the payload type, such as {@code text}; empty to ignore compression.
+     * @throws ResultsException if a value is invalid.
      */
-    public static Requirements over(final Requirements needs, final String bandwidth, final String data) {
+    public static Requirements withBandwidth(
+            final Requirements requirements, final String bandwidth, final String data) {
         if (bandwidth.isEmpty() && data.isEmpty()) {
-            return needs;
+            return requirements;
         }
-        final Matcher form = BANDWIDTH.matcher(bandwidth.toLowerCase(Locale.ROOT));
-        final double mbit = form.matches()
-                ? Double.parseDouble(form.group(1)) * UNIT_MBIT.getOrDefault(form.group(2), Double.NaN)
+        final Matcher matcher = BANDWIDTH.matcher(bandwidth.toLowerCase(Locale.ROOT));
+        final double mbit = matcher.matches()
+                ? Double.parseDouble(matcher.group(1)) * UNIT_MBIT.getOrDefault(matcher.group(2), Double.NaN)
                 : Double.NaN;
         if (!(mbit > 0)) {
             throw new ResultsException(
                     (bandwidth.isEmpty() ? "--data needs --bandwidth" : "--bandwidth " + bandwidth + " is not allowed")
-                            + ": it takes what the network carries in kbit, mbit or gbit per second, such as"
+                            + ": it takes the link bandwidth in kbit, mbit or gbit per second, such as"
                             + " --bandwidth 100mbit");
         }
         if (!data.isEmpty() && !DATA.matcher(data).matches()) {
@@ -122,7 +123,7 @@ public final class RequirementsParser {
                     + " is not allowed: it takes text, ticks, or a compression ratio, such as"
                     + " --data text");
         }
-        return needs.over(mbit, data);
+        return requirements.withBandwidth(mbit, data);
     }
 
     private static double rate(final String text) {
@@ -131,20 +132,20 @@ public final class RequirementsParser {
         final double rate = number(factor == 1 ? lower : lower.substring(0, lower.length() - 1)) * factor;
         if (!(rate > 0 && rate <= MAX_RATE)) {
             throw new ResultsException(
-                    "--rate " + text + " is not allowed: it takes messages a second, over 0 and up to"
+                    "--rate " + text + " is not allowed: it takes messages per second, above 0 and up to"
                             + " 1000M, such as 10000, 10k or 1M");
         }
         return rate;
     }
 
     private static double loss(final String text) {
-        final double share = fraction(text);
-        if (!(share == 0 || (share >= MIN_LOSS && share < 1))) {
+        final double lossFraction = fraction(text);
+        if (!(lossFraction == 0 || (lossFraction >= MIN_LOSS && lossFraction < 1))) {
             throw new ResultsException(
                     "--loss " + text + " is not allowed: it takes the fraction of packets that is lost each"
                             + " way, 0 or from 0.0001% to below 100%, such as 1%");
         }
-        return share;
+        return lossFraction;
     }
 
     private static double number(final String digits) {
@@ -158,23 +159,23 @@ public final class RequirementsParser {
 
     /** Parses a duration such as {@code 2ms}; returns NaN for any other form. */
     static double nanoseconds(final String text) {
-        final Matcher form = TIME.matcher(text);
-        return form.matches()
-                ? Double.parseDouble(form.group(1)) * UNIT_NS.getOrDefault(form.group(2), 1.0)
+        final Matcher matcher = TIME.matcher(text);
+        return matcher.matches()
+                ? Double.parseDouble(matcher.group(1)) * UNIT_NS.getOrDefault(matcher.group(2), 1.0)
                 : Double.NaN;
     }
 
-    private static double time(final String what, final String text, final boolean mayBeZero) {
+    private static double time(final String optionText, final String text, final boolean mayBeZero) {
         final double ns = nanoseconds(text);
         if (ns <= MAX_NS && (ns > 0 || mayBeZero)) {
             return ns;
         }
         throw new ResultsException(
-                what + " is not allowed: it takes a time with its unit (ns, us, ms or s) up to 20s, such as 2ms");
+                optionText + " is not allowed: it takes a time with its unit (ns, us, ms or s) up to 20s, such as 2ms");
     }
 
-    private static List<Limit> limits(final List<String> texts) {
-        final List<Limit> limits = new ArrayList<>();
+    private static List<MetricLimit> limits(final List<String> texts) {
+        final List<MetricLimit> limits = new ArrayList<>();
         for (final String text : texts) {
             final String[] pair = text.split("=", 2);
             final Optional<Metric> metric = LIMITED_METRICS.stream()
@@ -189,7 +190,7 @@ public final class RequirementsParser {
             if (limits.stream().anyMatch(other -> other.metric().equals(metric.get()))) {
                 throw new ResultsException("--slo names " + pair[0] + " twice");
             }
-            limits.add(new Limit(metric.get(), time("--slo " + text, pair[1], false)));
+            limits.add(new MetricLimit(metric.get(), time("--slo " + text, pair[1], false)));
         }
         return limits;
     }
@@ -198,8 +199,7 @@ public final class RequirementsParser {
         for (final String name : names) {
             if (!GUARANTEES.contains(name)) {
                 throw new ResultsException(
-                        "--needs " + name + " is no guarantee that a transport can give; the known ones: "
-                                + String.join(", ", GUARANTEES));
+                        "--needs " + name + " is not a known guarantee; use one of: " + String.join(", ", GUARANTEES));
             }
         }
         return names.stream().distinct().toList();

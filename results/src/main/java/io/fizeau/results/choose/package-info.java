@@ -1,4 +1,4 @@
-/** Which transports meet a user's needs, by what was measured. */
+/** Ranks the measured transports by a user's requirements. */
 @NullMarked
 package io.fizeau.results.choose;
 

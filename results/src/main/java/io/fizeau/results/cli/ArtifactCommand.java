@@ -1,8 +1,8 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.artifact.Artifact;
-import io.fizeau.results.artifact.Artifact.ArtifactProfile;
-import io.fizeau.results.artifact.CommandRunner.ProcessCommandRunner;
+import io.fizeau.results.artifact.ArtifactGenerator;
+import io.fizeau.results.artifact.ArtifactProfile;
+import io.fizeau.results.artifact.ProcessCommandRunner;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
                 "Repeats the reference runs, regenerates the charts and tables, and checks the claims in the docs.",
         footer = {
             "",
-            "Exit status: 0 if all went well and no claim is broken, 1 if not, 2 for bad input.",
-            "A run that fails leaves its predecessor in results/reference."
+            "Exit status: 0 if all steps succeeded and no claim is broken, 1 otherwise, 2 for bad input.",
+            "A failed run keeps its predecessor in results/reference."
         },
         mixinStandardHelpOptions = true)
 public final class ArtifactCommand implements Callable<Integer> {
@@ -39,11 +39,11 @@ public final class ArtifactCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME[,NAME...]",
             description =
-                    "just these runs of results/reference/plan.json, then tables, figures and claims; 'tables' for no run and the tables in the docs")
+                    "repeat only these runs of results/reference/plan.json, then update tables and figures and check claims; 'tables' updates only the tables in the docs")
     private List<String> only = List.of();
 
     @Option(names = "--check", description = "only check the claims against the existing runs")
-    private boolean isCheck;
+    private boolean isCheckOnly;
 
     @Option(names = "--home", hidden = true, defaultValue = "${sys:fizeau.home:-.}")
     private Path home = Path.of("");
@@ -61,18 +61,21 @@ public final class ArtifactCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        final Path tree = home.toAbsolutePath().normalize();
-        if (!Files.exists(tree.resolve("docs/claims.json"))) {
+        final Path projectRoot = home.toAbsolutePath().normalize();
+        if (!Files.exists(projectRoot.resolve("docs/claims.json"))) {
             throw new ResultsException(
-                    tree + ": has no docs/claims.json, so it is no source tree of Fizeau; clone one");
+                    projectRoot + ": has no docs/claims.json, so it is not a Fizeau source tree; clone one");
         }
-        final Artifact artifact = new Artifact(
-                tree, new ProcessCommandRunner(tree), spec.commandLine().getOut(), System::nanoTime);
-        final boolean isMade = isCheck
-                || artifact.make(
+        final ArtifactGenerator generator = new ArtifactGenerator(
+                projectRoot,
+                new ProcessCommandRunner(projectRoot),
+                spec.commandLine().getOut(),
+                System::nanoTime);
+        final boolean isGenerated = isCheckOnly
+                || generator.generate(
                         profile,
                         only,
                         ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-        return artifact.check() && isMade ? ExitStatus.OK : ExitStatus.FAILED;
+        return generator.checkClaims() && isGenerated ? ExitStatus.OK : ExitStatus.FAILED;
     }
 }

@@ -1,15 +1,14 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.choose.Choice;
-import io.fizeau.results.choose.Chooser;
 import io.fizeau.results.choose.Requirements;
 import io.fizeau.results.choose.RequirementsParser;
-import io.fizeau.results.cli.RunsFolder.ManyRuns;
+import io.fizeau.results.choose.TransportRanker;
+import io.fizeau.results.choose.TransportRanking;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Network;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.store.Progress;
+import io.fizeau.results.store.ExportProgress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -26,22 +25,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Says which transports meet a user's needs, by what was measured. */
+/** Ranks the measured transports by the user's requirements. */
 @Command(
         name = "choose",
         description = "Ranks the measured transports by your requirements.",
         footer = {
             "",
             "Without RUN, the runs of this machine under --runs are read. Give --rate, --slo or both.",
-            "Exit status: 0 if at least one meets the needs, 1 if none does, 2 for bad input or if nothing was measured."
+            "Exit status: 0 if at least one meets the requirements, 1 if none does, 2 for bad input or if nothing was measured."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class ChooseCommand implements Callable<Integer> {
-    private static final int NONE_MEETS = 1;
+    private static final int EXIT_NONE_MEETS = 1;
 
     @Mixin
-    private ManyRuns runs = new ManyRuns();
+    private RunListParameter runs = new RunListParameter();
 
     @Option(
             names = "--rate",
@@ -80,8 +79,7 @@ public final class ChooseCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "KIND",
-            description =
-                    "what the messages contain, to see whether compression pays: text, ticks, or a compression ratio")
+            description = "the payload type, to assess compression: text, ticks, or a compression ratio")
     private String data = "";
 
     @Option(
@@ -99,7 +97,7 @@ public final class ChooseCommand implements Callable<Integer> {
     private List<String> guarantees = new ArrayList<>();
 
     @Mixin
-    private AnswerOutput output = new AnswerOutput();
+    private FormatOption output = new FormatOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -109,57 +107,58 @@ public final class ChooseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Requirements needs = RequirementsParser.over(
+        final Requirements requirements = RequirementsParser.withBandwidth(
                 RequirementsParser.parse(rate, size, rtt, loss, slo, guarantees), bandwidth, data);
-        final Choice choice = read(new Chooser(needs, hosts), runs.locations());
+        final TransportRanking ranking = read(new TransportRanker(requirements, hosts), runs.locations());
         final PrintWriter err = spec.commandLine().getErr();
-        ProblemLines.problems(err, unreadable);
-        ProblemLines.notices(err, notices);
-        if (choice.isEmpty()) {
+        ConsoleMessages.printProblems(err, unreadable);
+        ConsoleMessages.printNotices(err, notices);
+        if (ranking.isEmpty()) {
             throw new ResultsException("no usable run: measure with './fizeau run', or name the runs");
         }
-        output.print(choice, true);
-        // A run that was named and is missing may have been the answer.
+        output.print(ranking, true);
+        // An unreadable run that the user named might have changed the ranking.
         if (runs.areNamed() && !unreadable.isEmpty()) {
             return ExitStatus.BAD_INPUT;
         }
-        return choice.isMet() ? 0 : NONE_MEETS;
+        return ranking.isMet() ? 0 : EXIT_NONE_MEETS;
     }
 
-    private Choice read(final Chooser chooser, final List<Path> locations) {
-        final Optional<String> here = runs.areNamed() ? Optional.empty() : localCpu();
+    private TransportRanking read(final TransportRanker ranker, final List<Path> locations) {
+        final Optional<String> thisCpu = runs.areNamed() ? Optional.empty() : localCpu();
         final Set<Object> seen = new HashSet<>();
-        final Progress progress = ProblemLines.progress(spec.commandLine().getErr());
-        final List<Path> others = new ArrayList<>();
+        final ExportProgress progress =
+                ConsoleMessages.progress(spec.commandLine().getErr());
+        final List<Path> otherHostRuns = new ArrayList<>();
         RunReader.readEach(
                 locations,
                 run -> {
                     notices.addAll(run.files().warnings());
                     run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
                     if (seen.contains(run.identity())) {
-                        notices.add(run.location() + ": is a run that is here already; it counts once");
-                    } else if (here.isPresent()
+                        notices.add(run.location() + ": is a duplicate of another run and counts once");
+                    } else if (thisCpu.isPresent()
                             && Network.of(run.manifest()).isLoopback()
-                            && !cpu(run.manifest()).equals(here.get())) {
-                        others.add(run.location());
+                            && !cpu(run.manifest()).equals(thisCpu.get())) {
+                        otherHostRuns.add(run.location());
                     } else if (run.hasManifest()) {
-                        chooser.add(run);
+                        ranker.add(run);
                     } else {
                         notices.add(
                                 run.location() + ": skipped, because without a manifest the guarantees are unknown");
                     }
                     seen.add(run.identity());
                 },
-                e -> (e.holdsNothing() ? notices : unreadable).add(String.valueOf(e.getMessage())),
-                done -> progress.tell(done, locations.size()));
-        if (!others.isEmpty()) {
-            notices.add((others.size() == 1 ? "1 run was" : others.size() + " runs were")
-                    + " made on another machine than this (" + here.orElse("")
+                e -> (e.isEmptyRun() ? notices : unreadable).add(String.valueOf(e.getMessage())),
+                done -> progress.update(done, locations.size()));
+        if (!otherHostRuns.isEmpty()) {
+            notices.add((otherHostRuns.size() == 1 ? "1 run was" : otherHostRuns.size() + " runs were")
+                    + " made on another machine than this (" + thisCpu.orElse("")
                     + ") and skipped; name them to use them");
         }
-        final Choice choice = chooser.choice();
-        notices.addAll(chooser.notices());
-        return choice;
+        final TransportRanking ranking = ranker.rank();
+        notices.addAll(ranker.notices());
+        return ranking;
     }
 
     /** Returns the CPU of this machine in the form of {@link #cpu}, or empty if the system does not report it. */

@@ -124,6 +124,6 @@ public final class CommandErrors {
     }
 
     private static void print(final CommandLine command, final String message) {
-        ProblemLines.problems(command.getErr(), List.of(message.strip().replaceAll("\\s*\\R\\s*", " ")));
+        ConsoleMessages.printProblems(command.getErr(), List.of(message.strip().replaceAll("\\s*\\R\\s*", " ")));
     }
 }

@@ -1,7 +1,7 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparison;
-import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -35,7 +35,7 @@ public final class CompareCommand implements Callable<Integer> {
             paramLabel = "BASE",
             description =
                     "the baseline: a run folder or packed run, its name or label under --runs, a JMH JSON file, or '"
-                            + RunChoice.LATEST + "'")
+                            + RunResolver.LATEST + "'")
     private String base = "";
 
     @Parameters(
@@ -57,10 +57,10 @@ public final class CompareCommand implements Callable<Integer> {
     private List<String> moreCandidate = new ArrayList<>();
 
     @Mixin
-    private ComparisonFlags comparing = new ComparisonFlags();
+    private ComparisonFlags comparisonFlags = new ComparisonFlags();
 
     @Mixin
-    private AnswerOutput output = new AnswerOutput();
+    private FormatOption output = new FormatOption();
 
     @Option(names = "--all", description = "show all lines as text, also those that do not fit on a screen")
     private boolean isAll;
@@ -76,7 +76,7 @@ public final class CompareCommand implements Callable<Integer> {
     private ReportOptions report = new ReportOptions();
 
     @Mixin
-    private RunsFolder runs = new RunsFolder();
+    private RunsDirectoryOption runs = new RunsDirectoryOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -87,46 +87,47 @@ public final class CompareCommand implements Callable<Integer> {
         if (report.isHtml()) {
             OptionRules.exclude(spec, "--html", "--format", "--all");
         }
-        final List<String> unread = new ArrayList<>();
-        final Side ofBase = side(base, moreBase, unread);
-        final Side ofCandidate = side(candidate, moreCandidate, unread);
-        if (comparing.isGated()
-                && Stream.of(ofBase, ofCandidate)
+        final List<String> readErrors = new ArrayList<>();
+        final ComparisonSide baseSide = readSide(base, moreBase, readErrors);
+        final ComparisonSide candidateSide = readSide(candidate, moreCandidate, readErrors);
+        if (comparisonFlags.isGated()
+                && Stream.of(baseSide, candidateSide)
                         .flatMap(side -> side.sessions().stream())
                         .anyMatch(run -> run.manifest().sweep().isPresent())) {
             throw new ResultsException(
                     "--fail-on-regression does not apply to a sweep, whose sustainable rate has no confidence interval: gate on 'fizeau run --suites openloop,throughput'");
         }
-        final RunComparison comparison = RunComparisons.of(ofBase, ofCandidate, comparing.options(), isForced);
-        final List<String> wrong = new ArrayList<>(unread);
+        final RunComparison comparison =
+                RunComparisons.of(baseSide, candidateSide, comparisonFlags.options(), isForced);
+        final List<String> problems = new ArrayList<>(readErrors);
         if (report.isHtml()) {
-            wrong.addAll(report.writeComparison(comparison));
+            problems.addAll(report.writeComparison(comparison));
         } else {
             output.print(comparison, !isAll);
-            wrong.addAll(comparison.problems());
+            problems.addAll(comparison.problems());
         }
-        ProblemLines.problems(spec.commandLine().getErr(), wrong);
-        final int gateStatus = comparing.applyGate(comparison::gate);
-        return wrong.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
+        ConsoleMessages.printProblems(spec.commandLine().getErr(), problems);
+        final int gateStatus = comparisonFlags.applyGate(comparison::gate);
+        return problems.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
     }
 
-    /** A session that cannot be read is named, and the others of its side are compared; a side needs one. */
-    private Side side(final String first, final List<String> more, final List<String> unread) {
+    /** Reads the sessions of one side. Unreadable sessions are reported and skipped; at least one must be readable. */
+    private ComparisonSide readSide(final String first, final List<String> additional, final List<String> readErrors) {
         final List<Run> sessions = new ArrayList<>();
-        final List<String> broken = new ArrayList<>();
-        Stream.concat(Stream.of(first), more.stream()).forEach(given -> {
+        final List<String> sideErrors = new ArrayList<>();
+        Stream.concat(Stream.of(first), additional.stream()).forEach(name -> {
             try {
-                sessions.add(runs.read(given));
+                sessions.add(runs.read(name));
             } catch (final ResultsException e) {
-                broken.add(String.valueOf(e.getMessage()));
+                sideErrors.add(String.valueOf(e.getMessage()));
             }
         });
         if (sessions.isEmpty()) {
-            ProblemLines.problems(spec.commandLine().getErr(), unread);
-            ProblemLines.problems(spec.commandLine().getErr(), broken.subList(1, broken.size()));
-            throw new ResultsException(broken.get(0));
+            ConsoleMessages.printProblems(spec.commandLine().getErr(), readErrors);
+            ConsoleMessages.printProblems(spec.commandLine().getErr(), sideErrors.subList(1, sideErrors.size()));
+            throw new ResultsException(sideErrors.get(0));
         }
-        unread.addAll(broken);
-        return new Side(sessions.get(0).name(), sessions);
+        readErrors.addAll(sideErrors);
+        return new ComparisonSide(sessions.get(0).name(), sessions);
     }
 }

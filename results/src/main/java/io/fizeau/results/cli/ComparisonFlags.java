@@ -1,17 +1,15 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.Gate;
+import io.fizeau.results.compare.RegressionGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options for verdicts and the regression gate, shared by {@code show} and {@code compare}. */
 final class ComparisonFlags {
@@ -24,7 +22,7 @@ final class ComparisonFlags {
     @Option(
             names = "--threshold",
             paramLabel = "FRACTION",
-            converter = Fraction.class,
+            converter = FractionConverter.class,
             description = "the equivalence margin, such as 2%% (default: that of each metric)")
     private @Nullable Double threshold;
 
@@ -53,27 +51,12 @@ final class ComparisonFlags {
     }
 
     /** Prints the gate's result to the error output if the gate was requested, and returns the exit status. */
-    int applyGate(final Supplier<Gate> evaluation) {
+    int applyGate(final Supplier<RegressionGate> evaluation) {
         if (!isGated) {
             return ExitStatus.OK;
         }
-        final Gate gate = allowsUndecided ? evaluation.get().allowingUndecided() : evaluation.get();
-        gate.lines().forEach(line -> ProblemLines.print(spec.commandLine().getErr(), line));
+        final RegressionGate gate = allowsUndecided ? evaluation.get().allowingUndecided() : evaluation.get();
+        gate.lines().forEach(line -> ConsoleMessages.print(spec.commandLine().getErr(), line));
         return ExitStatus.of(gate);
-    }
-
-    /** Parses {@code 2%}, {@code 2 %} or {@code 0.02}. */
-    static final class Fraction implements ITypeConverter<Double> {
-        @Override
-        public Double convert(final String text) {
-            try {
-                final String value = text.strip();
-                return value.endsWith("%")
-                        ? Double.parseDouble(value.substring(0, value.length() - 1)) / 100
-                        : Double.parseDouble(value);
-            } catch (final NumberFormatException e) {
-                throw new TypeConversionException("'" + text + "' is not a fraction such as 2% or 0.02");
-            }
-        }
     }
 }

@@ -1,6 +1,6 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.compare.Gate;
+import io.fizeau.results.compare.RegressionGate;
 import java.util.List;
 
 /** The exit statuses of all commands. */
@@ -29,7 +29,7 @@ public final class ExitStatus {
     private ExitStatus() {}
 
     /** Returns the status of a regression gate. */
-    public static int of(final Gate gate) {
+    public static int of(final RegressionGate gate) {
         return switch (gate.outcome()) {
             case PASSED -> OK;
             case REGRESSED -> FAILED;

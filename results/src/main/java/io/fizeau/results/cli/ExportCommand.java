@@ -1,15 +1,14 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.cli.RunsFolder.ManyRuns;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunOutputs;
 import io.fizeau.results.store.CsvExport;
-import io.fizeau.results.store.CsvExport.ExportReport;
+import io.fizeau.results.store.ExportProgress;
+import io.fizeau.results.store.ExportReport;
 import io.fizeau.results.store.ParquetStore;
-import io.fizeau.results.store.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
-    private ManyRuns runs = new ManyRuns();
+    private RunListParameter runs = new RunListParameter();
 
     @Option(
             names = "--out",
@@ -50,18 +49,18 @@ public final class ExportCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "FORMAT",
             description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
-    private Format format = Format.PARQUET;
+    private ExportFormat format = ExportFormat.PARQUET;
 
     @Option(names = "--prune", description = "remove runs from the Parquet tables if their folder no longer exists")
-    private boolean isPruned;
+    private boolean shouldPrune;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {
-        OptionRules.require(spec, format == Format.PARQUET, "--format parquet", "--prune");
-        return format == Format.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.locations());
+        OptionRules.require(spec, format == ExportFormat.PARQUET, "--format parquet", "--prune");
+        return format == ExportFormat.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.locations());
     }
 
     private int pack(final Run run) {
@@ -77,35 +76,37 @@ public final class ExportCommand implements Callable<Integer> {
         }
         try {
             PackedRun.write(run.files(), file);
-            ProblemLines.print(
+            ConsoleMessages.print(
                     spec.commandLine().getOut(),
                     String.format(Locale.ROOT, "packed    %s (%.1f MB)", file, Files.size(file) / 1e6));
         } catch (final IOException e) {
             throw new ResultsException(
                     file + ": cannot be written (" + e.getClass().getSimpleName() + "); --out names another file");
         }
-        ProblemLines.problems(spec.commandLine().getErr(), run.problems());
+        ConsoleMessages.printProblems(spec.commandLine().getErr(), run.problems());
         return ExitStatus.OK;
     }
 
     private int writeTables(final List<Path> locations) {
         final Path store = out == null ? Path.of(System.getProperty("fizeau.home", "."), "results", "store") : out;
         RunOutputs.check(store, locations);
-        final Progress progress = ProblemLines.progress(spec.commandLine().getErr());
-        final ExportReport report = format == Format.CSV
+        final ExportProgress progress =
+                ConsoleMessages.progress(spec.commandLine().getErr());
+        final ExportReport report = format == ExportFormat.CSV
                 ? CsvExport.write(locations, store, progress)
-                : ParquetStore.update(locations, store, isPruned, progress);
+                : ParquetStore.update(locations, store, shouldPrune, progress);
         final PrintWriter err = spec.commandLine().getErr();
-        ProblemLines.problems(err, report.problems());
-        ProblemLines.notices(err, report.notices());
-        if (report.read() + report.unchanged() == 0) {
-            throw new ResultsException(store + ": nothing written, for none of " + locations.size() + " could be read");
+        ConsoleMessages.printProblems(err, report.problems());
+        ConsoleMessages.printNotices(err, report.notices());
+        if (report.readCount() + report.unchangedCount() == 0) {
+            throw new ResultsException(
+                    store + ": nothing was written, because none of " + locations.size() + " runs could be read");
         }
-        ProblemLines.print(
+        ConsoleMessages.print(
                 spec.commandLine().getOut(),
-                store + ": " + Figures.counted(report.read(), "run") + " read"
-                        + (report.unchanged() > 0 ? ", " + report.unchanged() + " unchanged" : "")
-                        + (report.removed() > 0 ? ", " + report.removed() + " removed" : "")
+                store + ": " + NumberFormats.pluralize(report.readCount(), "run") + " read"
+                        + (report.unchangedCount() > 0 ? ", " + report.unchangedCount() + " unchanged" : "")
+                        + (report.removedCount() > 0 ? ", " + report.removedCount() + " removed" : "")
                         + (report.problems().isEmpty()
                                 ? ""
                                 : ", " + report.problems().size() + " skipped"));
@@ -113,10 +114,10 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     /** The output formats. */
-    enum Format {
-        /** For a notebook. */
+    enum ExportFormat {
+        /** CSV tables, for notebooks. */
         CSV,
-        /** For 'fizeau query', and for whatever else reads Parquet: only what is new is read. */
+        /** Parquet tables, for 'fizeau query' and other tools. The export is incremental. */
         PARQUET,
         /** The files of one run in one archive. */
         ZIP

@@ -1,12 +1,10 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.cli.ComparisonFlags.Fraction;
-import io.fizeau.results.cli.RunsFolder.ManyRuns;
 import io.fizeau.results.history.Histories;
-import io.fizeau.results.history.Histories.HistoryOptions;
+import io.fizeau.results.history.HistoryOptions;
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.stats.EDivisive.ChangeSettings;
-import io.fizeau.results.store.Progress;
+import io.fizeau.results.stats.ChangeDetectionSettings;
+import io.fizeau.results.store.ExportProgress;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -29,7 +27,7 @@ import picocli.CommandLine.TypeConversionException;
         sortOptions = false)
 public final class HistoryCommand implements Callable<Integer> {
     @Mixin
-    private ManyRuns runs = new ManyRuns();
+    private RunListParameter runs = new RunListParameter();
 
     @Option(
             names = "--metric",
@@ -46,7 +44,7 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--transport",
             paramLabel = "SPEC",
-            description = "such as tcp-nio, whatever its options are; --param transport=tcp-nio means just that")
+            description = "such as tcp-nio, with any options; use --param transport=tcp-nio for an exact match")
     private String transport = "";
 
     @Option(names = "--param", paramLabel = "NAME=VALUE", description = "such as messageBytes=256; may be repeated")
@@ -62,7 +60,7 @@ public final class HistoryCommand implements Callable<Integer> {
     private String level = "5%";
 
     @Mixin
-    private AnswerOutput output = new AnswerOutput();
+    private FormatOption output = new FormatOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -70,13 +68,18 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final HistoryOptions options = new HistoryOptions(
-                metric, benchmark, transport, params, label, ChangeSettings.STANDARD.withLevel(share(level)));
+                metric,
+                benchmark,
+                transport,
+                params,
+                label,
+                ChangeDetectionSettings.DEFAULT.withLevel(parseLevel(level)));
         final List<Path> locations = runs.locations();
         final PrintWriter err = spec.commandLine().getErr();
-        final Progress progress = ProblemLines.progress(err);
-        final Histories histories = Histories.read(locations, options, read -> progress.tell(read, locations.size()));
-        ProblemLines.problems(err, histories.problems());
-        ProblemLines.notices(err, histories.notices());
+        final ExportProgress progress = ConsoleMessages.progress(err);
+        final Histories histories = Histories.read(locations, options, read -> progress.update(read, locations.size()));
+        ConsoleMessages.printProblems(err, histories.problems());
+        ConsoleMessages.printNotices(err, histories.notices());
         if (histories.rows().isEmpty()) {
             return ExitStatus.BAD_INPUT;
         }
@@ -84,16 +87,16 @@ public final class HistoryCommand implements Callable<Integer> {
         return histories.problems().isEmpty() ? 0 : ExitStatus.BAD_INPUT;
     }
 
-    private static double share(final String text) {
-        double share = Double.NaN;
+    private static double parseLevel(final String text) {
+        double fraction = Double.NaN;
         try {
-            share = new Fraction().convert(text);
+            fraction = new FractionConverter().convert(text);
         } catch (final TypeConversionException ignored) {
-            // The same line as for a number that is out of range.
+            // Reported below, like a value out of range.
         }
-        if (!(share >= 0.001 && share <= 0.2)) {
+        if (!(fraction >= 0.001 && fraction <= 0.2)) {
             throw new ResultsException("--level " + text + " is not allowed: it takes a fraction from 0.1% to 20%");
         }
-        return share;
+        return fraction;
     }
 }

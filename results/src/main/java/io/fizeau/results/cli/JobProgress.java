@@ -11,17 +11,18 @@ final class JobProgress {
     private JobProgress() {}
 
     static boolean isComplete(final RunParts parts) {
-        return parts.complete() == parts.planned();
+        return parts.completeCount() == parts.plannedCount();
     }
 
     /** Prints the number of complete parts and, for an incomplete run, the state of its jobs. */
     static void print(final RunParts parts, final PrintWriter out) {
-        final String summary = "parts     " + parts.complete() + " of " + parts.planned() + " complete";
+        final String summary = "parts     " + parts.completeCount() + " of " + parts.plannedCount() + " complete";
         if (isComplete(parts)) {
-            ProblemLines.print(out, summary);
+            ConsoleMessages.print(out, summary);
         } else {
-            ProblemLines.print(out, summary + ", " + (parts.begun() - parts.complete()) + " running or ended early");
-            jobStates(parts.jobs()).forEach(line -> ProblemLines.print(out, "job       " + line));
+            ConsoleMessages.print(
+                    out, summary + ", " + (parts.startedCount() - parts.completeCount()) + " running or ended early");
+            jobStates(parts.jobs()).forEach(line -> ConsoleMessages.print(out, "job       " + line));
         }
     }
 

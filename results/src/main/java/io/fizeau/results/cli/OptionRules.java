@@ -16,8 +16,9 @@ public final class OptionRules {
     /** Rejects each of the {@code dependents} unless {@code isMet}; {@code requirement} names what they need. */
     public static void require(
             final CommandSpec command, final boolean isMet, final String requirement, final String... dependents) {
-        final Optional<String> dependent =
-                given(command).filter(List.of(dependents)::contains).findFirst();
+        final Optional<String> dependent = matchedOptionNames(command)
+                .filter(List.of(dependents)::contains)
+                .findFirst();
         if (!isMet && dependent.isPresent()) {
             throw new ParameterException(command.commandLine(), dependent.get() + " requires " + requirement);
         }
@@ -25,7 +26,7 @@ public final class OptionRules {
 
     /** Rejects all options except {@code mode} and the {@code allowed} ones. */
     public static void allowOnly(final CommandSpec command, final String mode, final String... allowed) {
-        given(command)
+        matchedOptionNames(command)
                 .filter(name -> !name.equals(mode) && !ALWAYS_ALLOWED.contains(name))
                 .filter(name -> !List.of(allowed).contains(name))
                 .findFirst()
@@ -36,16 +37,19 @@ public final class OptionRules {
 
     /** Rejects the {@code excluded} options, which have no effect in this {@code mode}. */
     static void exclude(final CommandSpec command, final String mode, final String... excluded) {
-        given(command).filter(List.of(excluded)::contains).findFirst().ifPresent(name -> {
-            throw conflict(command, name, mode);
-        });
+        matchedOptionNames(command)
+                .filter(List.of(excluded)::contains)
+                .findFirst()
+                .ifPresent(name -> {
+                    throw conflict(command, name, mode);
+                });
     }
 
     private static ParameterException conflict(final CommandSpec command, final String option, final String mode) {
         return new ParameterException(command.commandLine(), option + " cannot be combined with " + mode);
     }
 
-    private static Stream<String> given(final CommandSpec command) {
+    private static Stream<String> matchedOptionNames(final CommandSpec command) {
         return command.commandLine().getParseResult().matchedOptions().stream().map(OptionSpec::longestName);
     }
 }

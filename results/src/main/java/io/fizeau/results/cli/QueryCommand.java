@@ -15,11 +15,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "query",
         description = "Runs SQL on the tables of 'fizeau export': one SELECT over the views runs, variants, rows,"
-                + " findings, forks, percentiles and edges.",
+                + " findings, forks, percentiles and brackets.",
         footer = {
             "",
-            "fizeau query \"describe forks\" names the columns; docs/store.md says what they mean.",
-            "Exit status: 0; 2 if there is no store, the SQL is wrong, or the query took too long."
+            "fizeau query \"describe forks\" lists the columns; docs/store.md documents them.",
+            "Exit status: 0; 2 if there is no store, the SQL is invalid, or the query timed out."
         },
         mixinStandardHelpOptions = true)
 public final class QueryCommand implements Callable<Integer> {
@@ -30,7 +30,7 @@ public final class QueryCommand implements Callable<Integer> {
             names = "--store",
             paramLabel = "DIR",
             defaultValue = "${sys:fizeau.home:-.}/results/store",
-            description = "what 'fizeau export' wrote (default: ${DEFAULT-VALUE})")
+            description = "the output directory of 'fizeau export' (default: ${DEFAULT-VALUE})")
     private Path store = Path.of("results", "store");
 
     @Option(
@@ -42,13 +42,13 @@ public final class QueryCommand implements Callable<Integer> {
     @Option(
             names = "--limit",
             paramLabel = "LINES",
-            description = "how many lines the text shows at most, 0 for all (default: ${DEFAULT-VALUE})")
+            description = "the max number of lines of text output, 0 for all (default: ${DEFAULT-VALUE})")
     private int limit = 40;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "after which the query is stopped, 0 for never (default: ${DEFAULT-VALUE})")
+            description = "the query timeout, 0 for none (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 60;
 
     @Option(names = "--columns", hidden = true, defaultValue = "${sys:fizeau.columns:-120}")
@@ -66,7 +66,7 @@ public final class QueryCommand implements Callable<Integer> {
             throw new ResultsException("--timeout " + timeoutSeconds + " is not allowed: it takes 0 or more seconds");
         }
         format.write(
-                answer -> StoreQuery.ask(store, sql, timeoutSeconds, answer),
+                result -> StoreQuery.execute(store, sql, timeoutSeconds, result),
                 spec.commandLine().getOut(),
                 limit,
                 columns);

@@ -5,8 +5,8 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.report.ComparisonReport;
 import io.fizeau.results.report.EarlierRuns;
+import io.fizeau.results.report.HtmlReport;
 import io.fizeau.results.report.RunReport;
-import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options with which {@code show} and {@code compare} write a report file. Written by picocli. */
+/** The report options of {@code show} and {@code compare}. Populated by picocli. */
 final class ReportOptions {
     private static final String GENERATOR = "fizeau";
 
@@ -36,7 +36,7 @@ final class ReportOptions {
     private @Nullable Path out;
 
     @Option(names = "--open", description = "open the file in a browser")
-    private boolean isOpened;
+    private boolean shouldOpen;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -48,14 +48,14 @@ final class ReportOptions {
     /** Writes the report of a run, and returns one line for each input that it lacks. */
     List<String> writeRun(final RunEvaluation evaluation) {
         final Run run = evaluation.run();
-        final Report report = RunReport.of(evaluation, EarlierRuns.of(run.location()), GENERATOR);
+        final HtmlReport report = RunReport.of(evaluation, EarlierRuns.of(run.location()), GENERATOR);
         write(report.html(), "report.html", List.of(run.location()));
         return report.problems();
     }
 
     /** Writes the report of a comparison, and returns one line for each input that it lacks. */
     List<String> writeComparison(final RunComparison comparison) {
-        final Report report = ComparisonReport.of(comparison, GENERATOR);
+        final HtmlReport report = ComparisonReport.of(comparison, GENERATOR);
         write(
                 report.html(),
                 "comparison.html",
@@ -86,9 +86,9 @@ final class ReportOptions {
                     file + ": cannot be written (" + e.getClass().getSimpleName() + "); --out names another file");
         }
         if (!OutputFile.isStandardOutput(file)) {
-            ProblemLines.print(spec.commandLine().getOut(), file.toString());
+            ConsoleMessages.print(spec.commandLine().getOut(), file.toString());
         }
-        if (isOpened) {
+        if (shouldOpen) {
             openInBrowser(file);
         }
     }
@@ -115,7 +115,7 @@ final class ReportOptions {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (final IOException e) {
-            ProblemLines.problems(
+            ConsoleMessages.printProblems(
                     spec.commandLine().getErr(),
                     List.of("cannot start '" + command.get(0) + "': open " + file + " in a browser"));
         }

@@ -2,7 +2,7 @@ package io.fizeau.results.cli;
 
 import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.document.Answer;
+import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -45,14 +45,14 @@ public final class ShowCommand implements Callable<Integer> {
             paramLabel = "RUN",
             arity = "0..1",
             description = "a run folder or packed run, its name or label under --runs, a JMH JSON file, or '"
-                    + RunChoice.LATEST + "' (the default)")
-    private String run = RunChoice.LATEST;
+                    + RunResolver.LATEST + "' (the default)")
+    private String run = RunResolver.LATEST;
 
     @Mixin
-    private RunsFolder runs = new RunsFolder();
+    private RunsDirectoryOption runs = new RunsDirectoryOption();
 
     @Mixin
-    private AnswerOutput output = new AnswerOutput();
+    private FormatOption output = new FormatOption();
 
     @Option(names = "--full", description = "all columns and footnotes, guarantees and the legend")
     private boolean isFull;
@@ -62,7 +62,7 @@ public final class ShowCommand implements Callable<Integer> {
             paramLabel = "ROW",
             description =
                     "print the forks and findings of a row; ROW is a variant, a transport or part of a benchmark name")
-    private String why = "";
+    private String explainedRow = "";
 
     @Option(
             names = "--baseline",
@@ -71,9 +71,9 @@ public final class ShowCommand implements Callable<Integer> {
     private String baseline = "";
 
     @Mixin
-    private ComparisonFlags comparing = new ComparisonFlags();
+    private ComparisonFlags comparisonFlags = new ComparisonFlags();
 
-    @Option(names = "--strict", description = "end with exit status 3 if any row is invalid")
+    @Option(names = "--strict", description = "exit with 3 if any row is invalid")
     private boolean isStrict;
 
     @Option(names = "--progress", description = "print only the progress of a run that was submitted to Slurm")
@@ -96,7 +96,7 @@ public final class ShowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         checkOptions();
-        final ComparisonOptions options = comparing.options();
+        final ComparisonOptions options = comparisonFlags.options();
         final RunFiles files = RunFiles.open(location());
         if (isProgress) {
             return showProgress(files);
@@ -104,7 +104,11 @@ public final class ShowCommand implements Callable<Integer> {
         if (RunParts.isSubmitted(files)) {
             final RunParts parts = new RunParts(files);
             final boolean isText = output.isText() && !isSvg && !report.isHtml();
-            if (isText && parts.begun() == 0 && parts.problems().isEmpty() && !isStrict && !comparing.isGated()) {
+            if (isText
+                    && parts.startedCount() == 0
+                    && parts.problems().isEmpty()
+                    && !isStrict
+                    && !comparisonFlags.isGated()) {
                 showProgress(files);
                 return ExitStatus.OK;
             }
@@ -112,12 +116,12 @@ public final class ShowCommand implements Callable<Integer> {
                 JobProgress.print(parts, spec.commandLine().getOut());
             }
         }
-        final Run read = runs.read(run);
-        if (read.manifest().sweep().isPresent()) {
+        final Run loadedRun = runs.read(run);
+        if (loadedRun.manifest().sweep().isPresent()) {
             OptionRules.exclude(spec, "a sweep", COMPARISON_OPTIONS);
         }
-        return ResultsException.isolate(read.location(), () -> {
-            final RunEvaluation evaluation = RunEvaluation.of(read, baseline, options);
+        return ResultsException.isolate(loadedRun.location(), () -> {
+            final RunEvaluation evaluation = RunEvaluation.of(loadedRun, baseline, options);
             return isSvg || report.isHtml() ? write(evaluation) : show(evaluation);
         });
     }
@@ -129,7 +133,7 @@ public final class ShowCommand implements Callable<Integer> {
         } else if (isSvg || report.isHtml()) {
             OptionRules.allowOnly(
                     spec, isSvg ? "--svg" : "--html", "--out", "--open", "--baseline", "--metric", "--threshold");
-        } else if (!why.isEmpty()) {
+        } else if (!explainedRow.isEmpty()) {
             OptionRules.exclude(spec, "--why", COMPARISON_OPTIONS);
         }
     }
@@ -137,8 +141,8 @@ public final class ShowCommand implements Callable<Integer> {
     private int showProgress(final RunFiles files) {
         final RunParts parts = new RunParts(files);
         final PrintWriter err = spec.commandLine().getErr();
-        ProblemLines.problems(err, files.warnings());
-        ProblemLines.problems(err, parts.problems());
+        ConsoleMessages.printProblems(err, files.warnings());
+        ConsoleMessages.printProblems(err, parts.problems());
         JobProgress.print(parts, spec.commandLine().getOut());
         if (!parts.problems().isEmpty()) {
             return ExitStatus.BAD_INPUT;
@@ -147,35 +151,36 @@ public final class ShowCommand implements Callable<Integer> {
     }
 
     private int write(final RunEvaluation evaluation) {
-        final Run read = evaluation.run();
+        final Run loadedRun = evaluation.run();
         if (isSvg) {
-            final String chart = RunReport.picture(evaluation);
+            final String chart = RunReport.summarySvg(evaluation);
             if (chart.isEmpty()) {
-                throw new ResultsException("--svg draws a comparison, and " + read.location() + " has none");
+                throw new ResultsException("--svg draws a comparison, and " + loadedRun.location() + " has none");
             }
-            report.write(chart, "comparison.svg", List.of(read.location()));
+            report.write(chart, "comparison.svg", List.of(loadedRun.location()));
             return ExitStatus.OK;
         }
         final List<String> problems = report.writeRun(evaluation);
-        ProblemLines.problems(spec.commandLine().getErr(), problems);
+        ConsoleMessages.printProblems(spec.commandLine().getErr(), problems);
         return problems.isEmpty() ? ExitStatus.OK : ExitStatus.BAD_INPUT;
     }
 
     private int show(final RunEvaluation evaluation) {
-        final Run read = evaluation.run();
-        final Answer answer = !why.isEmpty()
-                ? RowDetails.of(read, why)
-                : read.manifest().sweep().isPresent() ? SweepTable.of(read) : new RunTable(evaluation);
-        output.print(answer, !isFull);
-        final int gateStatus = comparing.applyGate(evaluation::gate);
-        return gateStatus == ExitStatus.OK && isStrict && !isValid(read) ? ExitStatus.INVALID : gateStatus;
+        final Run loadedRun = evaluation.run();
+        final CommandOutput result = !explainedRow.isEmpty()
+                ? RowDetails.of(loadedRun, explainedRow)
+                : loadedRun.manifest().sweep().isPresent() ? SweepTable.of(loadedRun) : new RunTable(evaluation);
+        output.print(result, !isFull);
+        final int gateStatus = comparisonFlags.applyGate(evaluation::gate);
+        return gateStatus == ExitStatus.OK && isStrict && !isValid(loadedRun) ? ExitStatus.INVALID : gateStatus;
     }
 
-    /** A sweep ends at rates that fail, so its rows are no matter here. */
-    private static boolean isValid(final Run read) {
-        if (read.manifest().sweep().isPresent()) {
-            return SweepTable.of(read).isValid();
+    /** Returns whether all rows are valid. A sweep ends at failing rates by design, so those rows do not count. */
+    private static boolean isValid(final Run loadedRun) {
+        if (loadedRun.manifest().sweep().isPresent()) {
+            return SweepTable.of(loadedRun).isValid();
         }
-        return read.rows().stream().allMatch(row -> Validity.of(read, row).isValid());
+        return loadedRun.rows().stream()
+                .allMatch(row -> Validity.of(loadedRun, row).isValid());
     }
 }

@@ -1,11 +1,10 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.compare.RunComparison.ManifestDifference;
-import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Document.Footnotes;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.Footnotes;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.run.RowKey;
 import java.util.ArrayList;
@@ -20,12 +19,12 @@ import java.util.stream.Stream;
 /** The text form of a comparison of runs: the summary, the verdicts and the differences of the manifests. */
 final class ComparisonDocument {
     /** The number of comparisons that fit on one screen. */
-    static final int ONE_SCREEN = 14;
+    static final int MAX_SHORT_COMPARISONS = 14;
 
     private static final int MAX_SENTENCES = 5;
-    private static final int MOST_DIFFERENCES = 8;
-    private static final int MOST_OF_A_VALUE = 34;
-    private static final int MOST_NAMES = 12;
+    private static final int MAX_DIFFERENCES = 8;
+    private static final int MAX_VALUE_LENGTH = 34;
+    private static final int MAX_NAMES = 12;
 
     private final RunComparison comparison;
     private final boolean isShort;
@@ -38,62 +37,65 @@ final class ComparisonDocument {
     }
 
     Document document() {
-        final Map<RowKey, List<Comparison>> byRow = comparison.comparisons().stream()
-                .collect(Collectors.groupingBy(Comparison::row, LinkedHashMap::new, Collectors.toList()));
+        final Map<RowKey, List<MetricComparison>> byRow = comparison.comparisons().stream()
+                .collect(Collectors.groupingBy(MetricComparison::row, LinkedHashMap::new, Collectors.toList()));
         final List<RowKey> missing = rowsWithOnly(byRow, Verdict.MISSING);
         final List<RowKey> added = rowsWithOnly(byRow, Verdict.NO_BASELINE);
-        final List<Comparison> ranked = comparison.comparisons().stream()
+        final List<MetricComparison> ranked = comparison.comparisons().stream()
                 .filter(line -> !missing.contains(line.row()) && !added.contains(line.row()))
-                .sorted(Comparator.comparing((Comparison line) -> line.verdict() == Verdict.EQUIVALENT)
-                        .thenComparing(Comparison::verdict)
-                        .thenComparingDouble(line -> -Math.abs(line.worseBy())))
+                .sorted(Comparator.comparing((MetricComparison line) -> line.verdict() == Verdict.EQUIVALENT)
+                        .thenComparing(MetricComparison::verdict)
+                        .thenComparingDouble(line -> -Math.abs(line.logRegression())))
                 .toList();
-        final List<Comparison> shown = ranked.subList(0, isShort ? Math.min(ONE_SCREEN, ranked.size()) : ranked.size());
+        final List<MetricComparison> shown =
+                ranked.subList(0, isShort ? Math.min(MAX_SHORT_COMPARISONS, ranked.size()) : ranked.size());
         final Footnotes footnotes = new Footnotes();
-        final List<Document.Table> tables = shown.isEmpty()
+        final List<DocumentTable> tables = shown.isEmpty()
                 ? List.of()
-                : List.of(new Document.Table(ComparisonTable.of(shown, line -> names.of(line.row()), footnotes)));
-        final List<Fact> remarks = new ArrayList<>();
-        Fact.of("one side", List.of(oneSide("baseline", missing), oneSide("candidate", added)))
-                .forEach(remarks::add);
+                : List.of(new DocumentTable(ComparisonTable.of(shown, line -> names.of(line.row()), footnotes)));
+        final List<LabeledText> footer = new ArrayList<>();
+        LabeledText.of("one side", List.of(onlyInSide("baseline", missing), onlyInSide("candidate", added)))
+                .forEach(footer::add);
         if (shown.size() < ranked.size()) {
-            remarks.add(
-                    new Fact("not shown", counts(ranked.subList(shown.size(), ranked.size())) + "; --all shows them"));
+            footer.add(new LabeledText(
+                    "not shown", counts(ranked.subList(shown.size(), ranked.size())) + "; --all shows them"));
         }
-        Fact.of("problems", comparison.problems()).forEach(remarks::add);
-        Fact.of("differs", differences()).forEach(remarks::add);
-        Fact.of("legend", legend()).forEach(remarks::add);
+        LabeledText.of("problems", comparison.problems()).forEach(footer::add);
+        LabeledText.of("differs", differences()).forEach(footer::add);
+        LabeledText.of("legend", legend()).forEach(footer::add);
         return new Document(
-                Document.WIDE,
+                Document.WIDE_WIDTH,
                 title(),
-                Stream.concat(Fact.of("summary", summary(shown)), Fact.of("all rows", List.of(names.shared())))
+                Stream.concat(
+                                LabeledText.of("summary", summary(shown)),
+                                LabeledText.of("all rows", List.of(names.shared())))
                         .toList(),
                 tables,
                 footnotes.lines(),
-                remarks);
+                footer);
     }
 
-    private static List<RowKey> rowsWithOnly(final Map<RowKey, List<Comparison>> byRow, final Verdict verdict) {
+    private static List<RowKey> rowsWithOnly(final Map<RowKey, List<MetricComparison>> byRow, final Verdict verdict) {
         return byRow.entrySet().stream()
                 .filter(row -> row.getValue().stream().allMatch(line -> line.verdict() == verdict))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private String oneSide(final String side, final List<RowKey> rows) {
+    private String onlyInSide(final String side, final List<RowKey> rows) {
         return rows.isEmpty()
                 ? ""
                 : "only in the " + side + ": "
-                        + rows.stream().limit(MOST_NAMES).map(names::of).collect(Collectors.joining(", "))
-                        + (rows.size() > MOST_NAMES ? " and " + (rows.size() - MOST_NAMES) + " more" : "");
+                        + rows.stream().limit(MAX_NAMES).map(names::of).collect(Collectors.joining(", "))
+                        + (rows.size() > MAX_NAMES ? " and " + (rows.size() - MAX_NAMES) + " more" : "");
     }
 
     private String title() {
-        return "compare: " + described(comparison.base()) + " (baseline) with " + described(comparison.candidate())
+        return "compare: " + describe(comparison.base()) + " (baseline) with " + describe(comparison.candidate())
                 + " (candidate), " + design();
     }
 
-    private static String described(final Side side) {
+    private static String describe(final ComparisonSide side) {
         return side.label()
                 + (side.sessions().size() > 1 ? " and " + (side.sessions().size() - 1) + " more" : "");
     }
@@ -109,16 +111,16 @@ final class ComparisonDocument {
     }
 
     /** Returns the number of each verdict, and a sentence for each of the largest significant differences. */
-    private List<String> summary(final List<Comparison> shown) {
+    private List<String> summary(final List<MetricComparison> shown) {
         final List<String> lines = new ArrayList<>();
-        lines.add(Figures.counted(comparison.comparisons().size(), "comparison") + ": "
+        lines.add(NumberFormats.pluralize(comparison.comparisons().size(), "comparison") + ": "
                 + counts(comparison.comparisons()) + '.');
         shown.stream()
                 .filter(line -> line.verdict().isDifference())
                 .limit(isShort ? MAX_SENTENCES : shown.size())
                 .forEach(line -> lines.add(
                         names.of(line.row()) + " is " + line.verdict().label() + ": " + line.valuesText() + '.'));
-        if (comparison.design() == Design.SESSION_CONFOUNDED) {
+        if (comparison.design() == ComparisonDesign.SESSION_CONFOUNDED) {
             lines.add(
                     "One session per side allows no verdict, because sessions of the same program differ too. Interleave"
                             + " both sides (fizeau run --against), or add sessions (--more-base, --more-candidate).");
@@ -126,9 +128,9 @@ final class ComparisonDocument {
         return lines;
     }
 
-    private static String counts(final List<Comparison> lines) {
+    private static String counts(final List<MetricComparison> lines) {
         return lines.stream()
-                .collect(Collectors.groupingBy(Comparison::verdict, TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(MetricComparison::verdict, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .map(count -> count.getValue() + " " + count.getKey().label())
@@ -151,14 +153,14 @@ final class ComparisonDocument {
         final List<ManifestDifference> all = comparison.differences();
         final List<String> lines = new ArrayList<>();
         all.stream()
-                .limit(MOST_DIFFERENCES)
-                .forEach(difference -> lines.add(difference.field() + ": " + shortened(difference.base(), difference)
-                        + " -> " + shortened(difference.candidate(), difference)));
-        if (all.size() > MOST_DIFFERENCES) {
-            lines.add("and " + (all.size() - MOST_DIFFERENCES) + " more (--format json has all)");
+                .limit(MAX_DIFFERENCES)
+                .forEach(difference -> lines.add(difference.field() + ": " + abbreviate(difference.base(), difference)
+                        + " -> " + abbreviate(difference.candidate(), difference)));
+        if (all.size() > MAX_DIFFERENCES) {
+            lines.add("and " + (all.size() - MAX_DIFFERENCES) + " more (--format json has all)");
         }
         if (all.isEmpty()) {
-            lines.add(isWithoutManifest() ? "unknown: a side has no manifest" : "nothing that matters");
+            lines.add(isWithoutManifest() ? "unknown: a side has no manifest" : "no relevant differences");
         }
         return lines;
     }
@@ -168,23 +170,24 @@ final class ComparisonDocument {
                 || comparison.candidate().sessions().stream().noneMatch(run -> run.hasManifest());
     }
 
-    /** A long value begins where it differs from the other one. */
-    private static String shortened(final String value, final ManifestDifference difference) {
+    /** Abbreviates a long value to the part where it first differs from the other one. */
+    private static String abbreviate(final String value, final ManifestDifference difference) {
         if (value.isEmpty()) {
             return "(none)";
         }
-        if (value.length() <= MOST_OF_A_VALUE) {
+        if (value.length() <= MAX_VALUE_LENGTH) {
             return value;
         }
-        int same = 0;
-        final int least =
+        int commonPrefixLength = 0;
+        final int minLength =
                 Math.min(difference.base().length(), difference.candidate().length());
-        while (same < least
-                && difference.base().charAt(same) == difference.candidate().charAt(same)) {
-            same++;
+        while (commonPrefixLength < minLength
+                && difference.base().charAt(commonPrefixLength)
+                        == difference.candidate().charAt(commonPrefixLength)) {
+            commonPrefixLength++;
         }
-        final int from = Math.max(0, Math.min(same - 8, value.length() - MOST_OF_A_VALUE));
-        final int to = Math.min(value.length(), from + MOST_OF_A_VALUE);
+        final int from = Math.max(0, Math.min(commonPrefixLength - 8, value.length() - MAX_VALUE_LENGTH));
+        final int to = Math.min(value.length(), from + MAX_VALUE_LENGTH);
         return (from > 0 ? "..." : "") + value.substring(from, to) + (to < value.length() ? "..." : "");
     }
 }

@@ -1,11 +1,9 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.compare.Comparison.Samples;
-import io.fizeau.results.compare.Pairing.SessionRow;
-import io.fizeau.results.document.Figures;
-import io.fizeau.results.metric.Measure;
-import io.fizeau.results.metric.Measures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetric;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
@@ -13,8 +11,8 @@ import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.stats.HolmCorrection;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Aggregation;
-import io.fizeau.results.suite.Direction;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import java.nio.file.Path;
@@ -35,41 +33,42 @@ import java.util.stream.Stream;
  * <p>Holm's correction uses two families, so that allocation does not reduce the power for the primary metrics.
  */
 final class ComparisonEngine {
-    private final Design design;
+    private final ComparisonDesign design;
 
-    private ComparisonEngine(final Design design) {
+    private ComparisonEngine(final ComparisonDesign design) {
         this.design = design;
     }
 
     /** Returns one comparison for each selected metric of each pairing, in that order. */
-    static List<Comparison> compare(final List<Pairing> pairings, final Design design, final MetricSelection metrics) {
+    static List<MetricComparison> compare(
+            final List<RowPairing> pairings, final ComparisonDesign design, final ComparisonMetricSelector metrics) {
         final ComparisonEngine engine = new ComparisonEngine(design);
-        final List<Comparison> comparisons = new ArrayList<>();
-        for (final Pairing pairing : pairings) {
+        final List<MetricComparison> comparisons = new ArrayList<>();
+        for (final RowPairing pairing : pairings) {
             metrics.of(pairing).forEach(metric -> comparisons.add(engine.estimate(pairing, metric)));
         }
         IntStream.range(0, comparisons.size())
                 .filter(i -> comparisons.get(i).verdict().isTested())
                 .boxed()
-                .collect(Collectors.partitioningBy(
-                        i -> MetricSelection.isAllocation(comparisons.get(i).metric())))
+                .collect(Collectors.partitioningBy(i ->
+                        ComparisonMetricSelector.isAllocation(comparisons.get(i).metric())))
                 .values()
                 .forEach(family -> engine.test(comparisons, family));
         return List.copyOf(comparisons);
     }
 
     /** Replaces the comparisons at the given indexes with their tested versions. */
-    private void test(final List<Comparison> comparisons, final List<Integer> family) {
+    private void test(final List<MetricComparison> comparisons, final List<Integer> family) {
         final double[] adjusted = HolmCorrection.adjust(family.stream()
                 .mapToDouble(i -> comparisons.get(i).ratio().pValue())
                 .toArray());
         for (int i = 0; i < adjusted.length; i++) {
-            final Comparison comparison = comparisons.get(family.get(i));
+            final MetricComparison comparison = comparisons.get(family.get(i));
             final Metric metric = comparison.metric();
             final Verdict verdict = Verdict.of(
                     comparison.ratio(), adjusted[i] < design.significance(), metric.better(), metric.threshold());
             final boolean hasUncertainFork = Stream.of(comparison.value(), comparison.baselineValue())
-                    .anyMatch(value -> value.forks().uncertain() > 0 || value.isLowerBound());
+                    .anyMatch(value -> value.forks().uncertainCount() > 0 || value.isLowerBound());
             comparisons.set(
                     family.get(i),
                     comparison.withTest(
@@ -80,10 +79,10 @@ final class ComparisonEngine {
     }
 
     /** Returns the comparison before the test. It is {@link Verdict#INCONCLUSIVE} if it qualifies for one. */
-    private Comparison estimate(final Pairing pairing, final Metric metric) {
-        final Side baseline = new Side(usable(pairing.baseline(), pairing.candidate()), metric);
-        final Side candidate = new Side(usable(pairing.candidate(), pairing.baseline()), metric);
-        final Samples samples = samples(baseline, candidate);
+    private MetricComparison estimate(final RowPairing pairing, final Metric metric) {
+        final SideValues baseline = new SideValues(usableSessions(pairing.baseline(), pairing.candidate()), metric);
+        final SideValues candidate = new SideValues(usableSessions(pairing.candidate(), pairing.baseline()), metric);
+        final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
         final RatioEstimate ratio = hasRatio ? samples.ratio().atConfidence(design.confidence()) : RatioEstimate.NONE;
@@ -94,12 +93,12 @@ final class ComparisonEngine {
             verdict = Verdict.INVALID_BASELINE;
         } else if (baseline.value.isPresent() != candidate.value.isPresent()) {
             verdict = baseline.value.isPresent() ? Verdict.MISSING : Verdict.NO_BASELINE;
-        } else if (baseline.value.isPresent() && (metric.better() == Direction.NEITHER || !isAveraged)) {
+        } else if (baseline.value.isPresent() && (metric.better() == MetricDirection.NEITHER || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
         } else {
             verdict = hasRatio ? eligibility(baseline, candidate, ratio) : Verdict.NO_RATIO;
         }
-        return new Comparison(
+        return new MetricComparison(
                 pairing.baselineKey(),
                 pairing.key(),
                 metric,
@@ -114,9 +113,9 @@ final class ComparisonEngine {
                 notes(pairing, baseline, candidate));
     }
 
-    private Verdict eligibility(final Side baseline, final Side candidate, final RatioEstimate ratio) {
-        if (design == Design.SESSION_CONFOUNDED
-                || (design == Design.SESSIONS
+    private Verdict eligibility(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
+        if (design == ComparisonDesign.SESSION_CONFOUNDED
+                || (design == ComparisonDesign.SESSIONS
                         && Math.min(ratio.baseCount(), ratio.candidateCount()) < Verdict.MIN_SESSIONS)) {
             return Verdict.SESSION_CONFOUNDED;
         }
@@ -135,7 +134,7 @@ final class ComparisonEngine {
     }
 
     private boolean isPaired() {
-        return design == Design.PAIRED || design == Design.SEQUENTIAL;
+        return design == ComparisonDesign.PAIRED || design == ComparisonDesign.SEQUENTIAL;
     }
 
     /** Returns whether too few valid sessions remain. Otherwise the invalid sessions are only excluded. */
@@ -145,44 +144,45 @@ final class ComparisonEngine {
             case SESSIONS -> Verdict.MIN_SESSIONS;
             case SESSION_CONFOUNDED -> sessions.size();
         };
-        return valid(sessions).size() < Math.min(required, sessions.size());
+        return validSessions(sessions).size() < Math.min(required, sessions.size());
     }
 
     /** Returns the sessions whose forks count. An invalid side keeps all of them, so that its value can be shown. */
-    private List<SessionRow> usable(final List<SessionRow> sessions, final List<SessionRow> others) {
+    private List<SessionRow> usableSessions(final List<SessionRow> sessions, final List<SessionRow> others) {
         if (isInvalid(sessions)) {
             return sessions;
         }
         final Set<String> partners =
-                valid(others).stream().map(SessionRow::interleavedId).collect(Collectors.toSet());
-        final List<SessionRow> partnered = valid(sessions).stream()
+                validSessions(others).stream().map(SessionRow::interleavedId).collect(Collectors.toSet());
+        final List<SessionRow> partnered = validSessions(sessions).stream()
                 .filter(session -> partners.contains(session.interleavedId()))
                 .toList();
-        return isPaired() && !partnered.isEmpty() ? partnered : valid(sessions);
+        return isPaired() && !partnered.isEmpty() ? partnered : validSessions(sessions);
     }
 
-    private static List<SessionRow> valid(final List<SessionRow> sessions) {
+    private static List<SessionRow> validSessions(final List<SessionRow> sessions) {
         return sessions.stream().filter(session -> session.validity().isValid()).toList();
     }
 
-    private Samples samples(final Side baseline, final Side candidate) {
+    private ComparisonSamples samples(final SideValues baseline, final SideValues candidate) {
         return switch (design) {
             case PAIRED, SEQUENTIAL -> {
                 final Set<String> rounds = new LinkedHashSet<>(baseline.byRound.keySet());
                 rounds.addAll(candidate.byRound.keySet());
-                yield new Samples(true, baseline.inRounds(rounds), candidate.inRounds(rounds));
+                yield new ComparisonSamples(true, baseline.inRounds(rounds), candidate.inRounds(rounds));
             }
-            case SESSIONS -> new Samples(false, baseline.bySession, candidate.bySession);
+            case SESSIONS -> new ComparisonSamples(false, baseline.bySession, candidate.bySession);
             case SESSION_CONFOUNDED ->
-                new Samples(false, List.copyOf(baseline.byRound.values()), List.copyOf(candidate.byRound.values()));
+                new ComparisonSamples(
+                        false, List.copyOf(baseline.byRound.values()), List.copyOf(candidate.byRound.values()));
         };
     }
 
     private static double geometricMean(final List<Double> values) {
-        return RatioEstimate.geometricMean(Samples.array(values));
+        return RatioEstimate.geometricMean(ComparisonSamples.array(values));
     }
 
-    private static List<String> notes(final Pairing pairing, final Side baseline, final Side candidate) {
+    private static List<String> notes(final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
         final boolean batchesDiffer = !baseline.forks.isEmpty()
                 && !candidate.forks.isEmpty()
                 && !baseline.batchSizes().equals(candidate.batchSizes());
@@ -206,40 +206,41 @@ final class ComparisonEngine {
         final Map<Path, String> names = ShortNames.ofFiles(
                 sessions.stream().map(session -> session.run().location()).toList());
         return sessions.stream().flatMap(session -> {
-            final String where = sessions.size() == 1
+            final String prefix = sessions.size() == 1
                     ? side
                     : side + ", excluded: " + names.get(session.run().location());
-            return session.validity().reasons().stream().map(reason -> where + ": " + reason);
+            return session.validity().reasons().stream().map(reason -> prefix + ": " + reason);
         });
     }
 
     /** The values of one metric on one side. */
-    private static final class Side {
+    private static final class SideValues {
         private final List<ForkResult> forks = new ArrayList<>();
         private final Map<String, Double> byRound = new LinkedHashMap<>();
         private final List<Double> bySession = new ArrayList<>();
-        private final Measure measure;
+        private final RowMetric reader;
         private final MetricValue value;
 
-        Side(final List<SessionRow> sessions, final Metric metric) {
-            measure = sessions.isEmpty()
-                    ? new Measure(metric, fork -> Double.NaN)
-                    : Measures.reported(sessions.get(0).row(), metric);
+        SideValues(final List<SessionRow> sessions, final Metric metric) {
+            reader = sessions.isEmpty()
+                    ? new RowMetric(metric, fork -> Double.NaN)
+                    : RowMetrics.reported(sessions.get(0).row(), metric);
             for (final SessionRow session : sessions) {
-                final List<ForkResult> own = session.row().okForks();
-                final double[] values = own.stream()
-                        .mapToDouble(fork -> measure.counted(measure.of(fork)))
+                final List<ForkResult> sessionForks = session.row().successfulForks();
+                final double[] values = sessionForks.stream()
+                        .mapToDouble(fork -> reader.clampForRatio(reader.of(fork)))
                         .toArray();
                 for (int i = 0; i < values.length; i++) {
-                    final String round =
-                            session.interleavedId() + ' ' + own.get(i).entry().round();
+                    final String round = session.interleavedId()
+                            + ' '
+                            + sessionForks.get(i).entry().round();
                     // Plain JMH files and separate sessions repeat round numbers.
                     byRound.put(byRound.containsKey(round) ? round + '#' + byRound.size() : round, values[i]);
                 }
-                forks.addAll(own);
+                forks.addAll(sessionForks);
                 bySession.add(RatioEstimate.geometricMean(values));
             }
-            value = MetricValue.of(measure, forks);
+            value = MetricValue.of(reader, forks);
         }
 
         List<Double> inRounds(final Set<String> rounds) {
@@ -249,11 +250,11 @@ final class ComparisonEngine {
         }
 
         boolean isPositive() {
-            return measure.counted(value.forks().min()) > 0;
+            return reader.clampForRatio(value.forks().min()) > 0;
         }
 
         boolean isCensored() {
-            return measure.ofFork().isMedianCensored(forks);
+            return reader.forkMetric().isMedianCensored(forks);
         }
 
         String batchSizes() {
@@ -269,15 +270,16 @@ final class ComparisonEngine {
             final List<String> warnings = new ArrayList<>();
             final int absent = forks.size() - value.forks().count();
             if (value.isPresent() && absent > 0) {
-                warnings.add(absent + " of " + Figures.counted(forks.size(), "fork") + " without " + measure.name());
+                warnings.add(
+                        absent + " of " + NumberFormats.pluralize(forks.size(), "fork") + " without " + reader.name());
             }
             WarmUpMetrics.warning(forks).ifPresent(warnings::add);
             if (forks.stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
                 warnings.add(Finding.warning(FindingKind.LEGACY_CORRECTION).text());
             }
-            if (value.forks().uncertain() > 0) {
-                warnings.add(measure.name() + " is uncertain in "
-                        + value.forks().uncertain() + " of " + Figures.counted(forks.size(), "fork")
+            if (value.forks().uncertainCount() > 0) {
+                warnings.add(reader.name() + " is uncertain in "
+                        + value.forks().uncertainCount() + " of " + NumberFormats.pluralize(forks.size(), "fork")
                         + ": too few messages or episodes, schedule lag, or (beyond p99) time slices");
             }
             return warnings.stream();

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The user's choice of what to compare.
+ * The user's options for a comparison.
  *
- * @param metrics ids; empty for the primary metrics of each suite.
+ * @param metrics the metric IDs; empty for the primary metrics of each suite.
  * @param threshold the equivalence margin of all metrics, as a fraction; empty for the default of each metric.
  */
 public record ComparisonOptions(List<String> metrics, OptionalDouble threshold) {

@@ -1,9 +1,9 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.document.Document.Footnotes;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.Grid;
-import io.fizeau.results.document.Grid.Column;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.stats.RankComparison;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,33 +28,35 @@ public final class ComparisonTable {
      * @param names returns the heading under which a comparison is listed.
      */
     public static Grid of(
-            final List<Comparison> comparisons, final Function<Comparison, String> names, final Footnotes footnotes) {
+            final List<MetricComparison> comparisons,
+            final Function<MetricComparison, String> names,
+            final Footnotes footnotes) {
         final Grid grid = new Grid(
-                Column.left("row, metric"),
-                Column.right("baseline"),
-                Column.right("candidate"),
-                Column.right("ratio"),
-                Column.leftJoined(comparisons.stream()
-                        .map(Comparison::design)
+                GridColumn.left("row, metric"),
+                GridColumn.right("baseline"),
+                GridColumn.right("candidate"),
+                GridColumn.right("ratio"),
+                GridColumn.leftJoined(comparisons.stream()
+                        .map(MetricComparison::design)
                         .findFirst()
-                        .orElse(Design.PAIRED)
+                        .orElse(ComparisonDesign.PAIRED)
                         .intervalHeading()),
-                Column.right("p Holm"),
-                Column.right("rank p"),
-                Column.right("delta"),
-                Column.right("MDE"),
-                Column.left("verdict"));
+                GridColumn.right("p Holm"),
+                GridColumn.right("rank p"),
+                GridColumn.right("delta"),
+                GridColumn.right("MDE"),
+                GridColumn.left("verdict"));
         comparisons.stream()
                 .collect(Collectors.groupingBy(names, LinkedHashMap::new, Collectors.toList()))
-                .forEach((name, ofRow) -> {
+                .forEach((name, rowComparisons) -> {
                     grid.addHeading(name);
-                    ofRow.forEach(comparison -> grid.add(cells(comparison, footnotes)));
+                    rowComparisons.forEach(comparison -> grid.add(cells(comparison, footnotes)));
                 });
         return grid;
     }
 
     /** Returns one sentence that explains the verdicts that occur; empty if there are none. */
-    public static String verdictLegend(final List<Comparison> comparisons) {
+    public static String verdictLegend(final List<MetricComparison> comparisons) {
         final String text = Arrays.stream(Verdict.values())
                 .filter(verdict -> verdict != Verdict.INVALID && verdict != Verdict.INVALID_BASELINE)
                 .filter(verdict -> comparisons.stream().anyMatch(comparison -> comparison.verdict() == verdict))
@@ -69,27 +71,27 @@ public final class ComparisonTable {
         return text.isEmpty() ? "" : text + '.';
     }
 
-    private static List<String> cells(final Comparison comparison, final Footnotes footnotes) {
+    private static List<String> cells(final MetricComparison comparison, final Footnotes footnotes) {
         final RankComparison ranks = comparison.ranks();
         return List.of(
                 "  " + comparison.metric().id(),
                 comparison.baselineValue().text(),
                 comparison.value().text(),
-                Figures.significant(comparison.quotient()),
+                NumberFormats.significant(comparison.reportedRatio()),
                 comparison.intervalText(),
                 pValue(comparison.holmP()),
                 pValue(ranks.pValue()),
                 Double.isNaN(ranks.cliffsDelta())
-                        ? Figures.NONE
+                        ? NumberFormats.NONE
                         : String.format(Locale.ROOT, "%.2f", ranks.cliffsDelta())
                                 .replace("-0.00", "0.00"),
-                Figures.percent(comparison.detectableEffect()),
-                comparison.verdict().label() + footnotes.marks(comparison.notes().stream()));
+                NumberFormats.percent(comparison.detectableEffect()),
+                comparison.verdict().label() + footnotes.references(comparison.notes().stream()));
     }
 
     private static String pValue(final double p) {
         if (Double.isNaN(p)) {
-            return Figures.NONE;
+            return NumberFormats.NONE;
         }
         return p < MIN_P ? "<.001" : String.format(Locale.ROOT, "%.3f", p);
     }

@@ -18,24 +18,16 @@ import java.util.function.DoublePredicate;
  * The ratio of two time-sliced rows at each of two levels of core-to-core latency. A hypervisor or scheduler that moves the
  * CPUs between cache domains causes such levels. Immutable.
  *
- * @param near the state with the lower core-to-core latency.
- * @param far the state with the higher one.
+ * @param lowLatency the state with the lower core-to-core latency.
+ * @param highLatency the state with the higher one.
  */
-public record HostStates(State near, State far) {
+public record HostStates(HostState lowLatency, HostState highLatency) {
     /** The min factor between the two levels. */
     private static final double MIN_SEPARATION = 1.8;
 
     private static final int MIN_CYCLES_PER_ROUND = 3;
     private static final int MIN_ROUNDS = 3;
     private static final double SIGNIFICANCE = 0.01;
-
-    /**
-     * One state of the host.
-     *
-     * @param coreToCoreNs the median core-to-core round trip.
-     * @param ratio the geometric mean over the rounds in which the state occurred.
-     */
-    public record State(double coreToCoreNs, double ratio) {}
 
     private record Cycle(double coreToCoreNs, double nextCoreToCoreNs, double logRatio) {}
 
@@ -45,38 +37,42 @@ public record HostStates(State near, State far) {
      */
     public static Optional<HostStates> of(final Row baseline, final Row row, final Metric metric) {
         final List<List<Cycle>> rounds = new ArrayList<>();
-        for (final ForkResult base : baseline.okForks()) {
-            row.okForks().stream()
+        for (final ForkResult base : baseline.successfulForks()) {
+            row.successfulForks().stream()
                     .filter(fork -> fork.entry().round() == base.entry().round() && Slices.isSameGroup(base, fork))
                     .forEach(fork -> rounds.add(cycles(base, fork, metric)));
         }
-        final double limitNs = splitNs(rounds.stream()
+        final double thresholdNs = splitNs(rounds.stream()
                 .flatMap(List::stream)
                 .mapToDouble(Cycle::coreToCoreNs)
                 .toArray());
-        final DoublePredicate isNear = ns -> ns <= limitNs;
-        final double[] nearRatios = ratios(rounds, isNear);
-        final double[] farRatios = ratios(rounds, isNear.negate());
-        if (Math.min(nearRatios.length, farRatios.length) < MIN_ROUNDS) {
+        final DoublePredicate isLowLatency = ns -> ns <= thresholdNs;
+        final double[] lowLatencyRatios = ratios(rounds, isLowLatency);
+        final double[] highLatencyRatios = ratios(rounds, isLowLatency.negate());
+        if (Math.min(lowLatencyRatios.length, highLatencyRatios.length) < MIN_ROUNDS) {
             return Optional.empty();
         }
-        final State near = new State(levelNs(rounds, isNear), RatioEstimate.geometricMean(nearRatios));
-        final State far = new State(levelNs(rounds, isNear.negate()), RatioEstimate.geometricMean(farRatios));
-        final boolean differs = RatioEstimate.unpaired(nearRatios, farRatios).pValue() < SIGNIFICANCE
-                && Math.abs(Math.log(far.ratio / near.ratio)) > Math.log1p(metric.threshold());
-        return differs && far.coreToCoreNs >= MIN_SEPARATION * near.coreToCoreNs
-                ? Optional.of(new HostStates(near, far))
+        final HostState lowLatency =
+                new HostState(levelNs(rounds, isLowLatency), RatioEstimate.geometricMean(lowLatencyRatios));
+        final HostState highLatency =
+                new HostState(levelNs(rounds, isLowLatency.negate()), RatioEstimate.geometricMean(highLatencyRatios));
+        final boolean differs =
+                RatioEstimate.unpaired(lowLatencyRatios, highLatencyRatios).pValue() < SIGNIFICANCE
+                        && Math.abs(Math.log(highLatency.ratio() / lowLatency.ratio()))
+                                > Math.log1p(metric.threshold());
+        return differs && highLatency.coreToCoreNs() >= MIN_SEPARATION * lowLatency.coreToCoreNs()
+                ? Optional.of(new HostStates(lowLatency, highLatency))
                 : Optional.empty();
     }
 
     private static List<Cycle> cycles(final ForkResult baseline, final ForkResult fork, final Metric metric) {
         final double[] coreToCoreNs = Slices.values(baseline, Slices.CORE_TO_CORE);
         final double[] base = values(baseline, metric);
-        final double[] own = values(fork, metric);
+        final double[] candidateValues = values(fork, metric);
         final List<Cycle> cycles = new ArrayList<>();
-        for (int i = 0; i < Math.min(coreToCoreNs.length - 1, Math.min(base.length, own.length)); i++) {
-            if (coreToCoreNs[i] > 0 && coreToCoreNs[i + 1] > 0 && base[i] > 0 && own[i] > 0) {
-                cycles.add(new Cycle(coreToCoreNs[i], coreToCoreNs[i + 1], Math.log(own[i] / base[i])));
+        for (int i = 0; i < Math.min(coreToCoreNs.length - 1, Math.min(base.length, candidateValues.length)); i++) {
+            if (coreToCoreNs[i] > 0 && coreToCoreNs[i + 1] > 0 && base[i] > 0 && candidateValues[i] > 0) {
+                cycles.add(new Cycle(coreToCoreNs[i], coreToCoreNs[i + 1], Math.log(candidateValues[i] / base[i])));
             }
         }
         return cycles;

@@ -3,7 +3,7 @@ package io.fizeau.results.compare;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.run.Manifest;
-import io.fizeau.results.run.TransportEntry;
+import io.fizeau.results.run.ManifestTransport;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a manifest says that two runs ought to share: machine, build and JVM, by name. What is new with every run,
- * such as a time, a load or a temporary path, is left out. Stateless.
+ * Extracts the manifest fields that two comparable runs should share: host, build and JVM. Excludes values that change
+ * with every run, such as times, load and temporary paths. Stateless.
  */
 final class ManifestFields {
-    /** How the fields of each transport begin. */
-    static final String TRANSPORTS = "transports.";
+    /** The prefix of the per-transport fields. */
+    static final String TRANSPORTS_PREFIX = "transports.";
 
-    /** What changes from one moment to the next without anybody changing it. */
-    private static final Set<String> MOMENTARY = Set.of(
+    /** Fields that vary without any configuration change. */
+    private static final Set<String> VOLATILE_FIELDS = Set.of(
             "host.cgroup",
             "host.cpuMhzNow",
             "host.loadAverage",
@@ -47,12 +47,12 @@ final class ManifestFields {
         putAll(fields, "host.", manifest.host());
         putAll(fields, "jvm.", manifest.jvm());
 
-        for (final TransportEntry transport : manifest.transports()) {
-            final String name = TRANSPORTS + transport.spec() + '.';
-            fields.put(name + "waitStrategy", transport.regime());
+        for (final ManifestTransport transport : manifest.transports()) {
+            final String name = TRANSPORTS_PREFIX + transport.spec() + '.';
+            fields.put(name + "waitStrategy", transport.waitStrategy());
             put(fields, name + "guarantees", String.join(", ", transport.guarantees()));
         }
-        fields.keySet().removeAll(MOMENTARY);
+        fields.keySet().removeAll(VOLATILE_FIELDS);
         return fields;
     }
 
@@ -66,15 +66,15 @@ final class ManifestFields {
             final Map<String, String> fields, final String prefix, final Map<String, String> values) {
         values.forEach((name, value) -> {
             if (value.startsWith("{")) {
-                nested(fields, prefix + name, value);
+                putNested(fields, prefix + name, value);
             } else {
-                put(fields, prefix + name, name.equals("arguments") ? withoutOwnPaths(value) : value);
+                put(fields, prefix + name, name.equals("arguments") ? withoutHarnessPaths(value) : value);
             }
         });
     }
 
-    /** Objects within the manifest are read as their JSON, for example the versions of the libraries. */
-    private static void nested(final Map<String, String> fields, final String name, final String json) {
+    /** Flattens a nested object, such as the library versions, which the manifest holds as JSON text. */
+    private static void putNested(final Map<String, String> fields, final String name, final String json) {
         try {
             Json.MAPPER
                     .readTree(json)
@@ -86,8 +86,8 @@ final class ManifestFields {
         }
     }
 
-    /** The harness hands its forks files of their own, by properties that say where. */
-    private static String withoutOwnPaths(final String arguments) {
+    /** Removes the system properties through which the harness passes file paths to its forks. */
+    private static String withoutHarnessPaths(final String arguments) {
         return Arrays.stream(arguments.split(" ", -1))
                 .filter(argument -> !argument.matches("-Dfizeau\\.[A-Za-z]+=/.*"))
                 .collect(Collectors.joining(" "));

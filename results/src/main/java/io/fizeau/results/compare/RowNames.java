@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Short names for rows: what all of them share is said once, and not in each. Immutable. */
+/** Short row names that omit what all rows have in common. Immutable. */
 public final class RowNames {
     private static final String TRANSPORT = "transport";
     private static final String SIZE = "messageBytes";
@@ -22,44 +22,44 @@ public final class RowNames {
 
     private final Map<String, String> benchmarks;
     private final boolean isOneBenchmark;
-    /** Of each benchmark the parameters that do not have the same value in all its rows. */
+    /** The parameters that vary between rows, by benchmark. */
     private final Map<String, Set<String>> differing = new HashMap<>();
 
     private final String shared;
 
-    /** Names for these rows, and only these. */
+    /** Creates names that are valid only for the given rows. */
     public RowNames(final Collection<RowKey> rows) {
         benchmarks = ShortNames.ofBenchmarks(rows);
         isOneBenchmark = benchmarks.size() == 1;
-        final List<String> same = new ArrayList<>(isOneBenchmark ? benchmarks.values() : Set.of());
+        final List<String> sharedParts = new ArrayList<>(isOneBenchmark ? benchmarks.values() : Set.of());
         for (final String name : rows.stream()
                 .flatMap(row -> row.params().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new))) {
             final Set<String> values = rows.stream().map(row -> row.param(name)).collect(Collectors.toSet());
             if (values.size() == 1) {
-                same.add(name + '=' + values.iterator().next());
+                sharedParts.add(name + '=' + values.iterator().next());
                 continue;
             }
             rows.stream()
                     .collect(Collectors.groupingBy(
                             RowKey::benchmark, Collectors.mapping(row -> row.param(name), Collectors.toSet())))
-                    .forEach((benchmark, of) -> {
-                        if (of.size() > 1) {
+                    .forEach((benchmark, benchmarkValues) -> {
+                        if (benchmarkValues.size() > 1) {
                             differing
                                     .computeIfAbsent(benchmark, key -> new TreeSet<>())
                                     .add(name);
                         }
                     });
         }
-        shared = String.join(", ", same);
+        shared = String.join(", ", sharedParts);
     }
 
-    /** {@return what all rows have in common; empty if nothing} */
+    /** Returns the benchmark and parameters that all rows have in common; may be empty. */
     public String shared() {
         return shared;
     }
 
-    /** {@return what distinguishes this row from the others} */
+    /** Returns the benchmark and parameters that distinguish this row from the others. */
     public String of(final RowKey row) {
         final List<String> parts = new ArrayList<>();
         if (!isOneBenchmark) {
@@ -79,8 +79,11 @@ public final class RowNames {
         return parts.isEmpty() ? name(row) : String.join(" ", parts);
     }
 
-    /** {@return the benchmark, the transport and the size, and what else distinguishes this row from others of the benchmark} */
-    public String full(final RowKey row) {
+    /**
+     * Returns the benchmark, transport and message size, followed by the other parameters that vary within the
+     * benchmark.
+     */
+    public String fullName(final RowKey row) {
         final StringJoiner name = new StringJoiner(" ").add(name(row));
         if (row.params().containsKey(TRANSPORT)) {
             name.add(row.transport());

@@ -1,7 +1,7 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.document.Answer;
-import io.fizeau.results.document.Answer.Records;
+import io.fizeau.results.document.CommandOutput;
+import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.Basis;
@@ -22,13 +22,13 @@ import java.util.stream.Stream;
  * @param problems what could not be read or compared, one line each.
  */
 public record RunComparison(
-        Side base,
-        Side candidate,
-        Design design,
-        List<Comparison> comparisons,
+        ComparisonSide base,
+        ComparisonSide candidate,
+        ComparisonDesign design,
+        List<MetricComparison> comparisons,
         List<ManifestDifference> differences,
         List<String> problems)
-        implements Answer {
+        implements CommandOutput {
     private static final String CSV_HEADER =
             "run_base,run_candidate,benchmark,variant,transport,message_bytes,rate,impair,"
                     + "params,metric,unit,better,basis,value,min,max,baseline_value,baseline_min,baseline_max,ratio,ratio_low,"
@@ -36,17 +36,18 @@ public record RunComparison(
                     + "notes,benchmark_full";
 
     /** Returns the regression gate. */
-    public Gate gate() {
+    public RegressionGate gate() {
         final RowNames names = rowNames();
-        return Gate.of(comparisons, comparison -> names.of(comparison.row()), List.of());
+        return RegressionGate.of(comparisons, comparison -> names.of(comparison.row()), List.of());
     }
 
     RowNames rowNames() {
-        return new RowNames(comparisons.stream().map(Comparison::row).distinct().toList());
+        return new RowNames(
+                comparisons.stream().map(MetricComparison::row).distinct().toList());
     }
 
-    /** {@return the names of a side's run folders or files, separated by spaces} */
-    public String names(final Side side) {
+    /** Returns the names of a side's run folders or files, separated by spaces. */
+    public String names(final ComparisonSide side) {
         final Map<Path, String> names = ShortNames.ofFiles(Stream.of(base, candidate)
                 .flatMap(each -> each.sessions().stream())
                 .map(Run::location)
@@ -84,11 +85,11 @@ public record RunComparison(
     }
 
     @Override
-    public Records records() {
-        return new Records(CSV_HEADER, comparisons.stream().map(this::record).toList());
+    public CsvRecords records() {
+        return new CsvRecords(CSV_HEADER, comparisons.stream().map(this::record).toList());
     }
 
-    private Fields record(final Comparison comparison) {
+    private Fields record(final MetricComparison comparison) {
         final Metric metric = comparison.metric();
         return new Fields()
                 .with("run_base", names(base))
@@ -112,39 +113,5 @@ public record RunComparison(
                 .with("n_candidate", comparison.ratio().candidateCount())
                 .with("design", design.name())
                 .with("notes", comparison.notes());
-    }
-
-    /**
-     * One thing in which the manifests of two sides differ.
-     *
-     * @param field its path, for example {@code host.cpuModel}.
-     * @param base what the base says; several sessions that differ among themselves, joined; empty if it says nothing.
-     * @param candidate what the candidate says.
-     */
-    public record ManifestDifference(String field, String base, String candidate) {}
-
-    /**
-     * One side of a comparison.
-     *
-     * @param label what it is called in tables.
-     * @param sessions the runs that measured it, at least one, each at another time.
-     */
-    public record Side(String label, List<Run> sessions) {
-        /** Copies the list. */
-        public Side {
-            sessions = List.copyOf(sessions);
-            if (sessions.isEmpty()) {
-                throw new IllegalArgumentException("side '" + label + "' has no session: at least one is needed");
-            }
-        }
-
-        /**
-         * {@return a side of one session}
-         *
-         * @param run that measured it.
-         */
-        public static Side of(final Run run) {
-            return new Side(run.name(), List.of(run));
-        }
     }
 }

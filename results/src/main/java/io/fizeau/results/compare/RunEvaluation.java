@@ -1,7 +1,5 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.compare.Pairing.SessionRow;
-import io.fizeau.results.compare.Scenario.Member;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
@@ -22,31 +20,31 @@ public final class RunEvaluation {
     private final Run run;
     private final List<Scenario> scenarios;
     private final Map<RowKey, SessionRow> rows = new HashMap<>();
-    private final Map<RowKey, Scenario> scenarioOfRow = new HashMap<>();
-    private final List<Comparison> comparisons;
-    private final Map<RowKey, List<Comparison>> byRow;
-    private final Map<RowKey, List<Comparison>> byBaseline;
+    private final Map<RowKey, Scenario> scenarioByRow = new HashMap<>();
+    private final List<MetricComparison> comparisons;
+    private final Map<RowKey, List<MetricComparison>> byRow;
+    private final Map<RowKey, List<MetricComparison>> byBaseline;
 
     private RunEvaluation(final Run run, final String baseline, final ComparisonOptions options) {
         this.run = run;
-        scenarios = Scenarios.of(run, baseline);
+        scenarios = ScenarioGrouper.of(run, baseline);
         run.rows().forEach(row -> rows.put(row.key(), new SessionRow(row.key(), run, row, Validity.of(run, row))));
-        final List<Pairing> pairings = new ArrayList<>();
+        final List<RowPairing> pairings = new ArrayList<>();
         for (final Scenario scenario : scenarios) {
-            for (final Member member : scenario.members()) {
-                scenarioOfRow.put(member.key(), scenario);
+            for (final ScenarioMember member : scenario.members()) {
+                scenarioByRow.put(member.key(), scenario);
                 member.baseline()
-                        .ifPresent(key -> pairings.add(new Pairing(
+                        .ifPresent(key -> pairings.add(new RowPairing(
                                 scenario.key(), List.of(session(key)), List.of(session(member.key())), "")));
             }
         }
-        final MetricSelection metrics = new MetricSelection(pairings, options, hasVariants());
+        final ComparisonMetricSelector metrics = new ComparisonMetricSelector(pairings, options, hasVariants());
         comparisons = ComparisonEngine.compare(pairings, design(), metrics);
         if (!options.metrics().isEmpty() && !metrics.problems().isEmpty()) {
             throw new ResultsException(metrics.problems().get(0));
         }
-        byRow = comparisons.stream().collect(Collectors.groupingBy(Comparison::row));
-        byBaseline = comparisons.stream().collect(Collectors.groupingBy(Comparison::baseline));
+        byRow = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::row));
+        byBaseline = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::baseline));
     }
 
     /** Compares the primary metrics of a run with the baseline that its manifest names. */
@@ -70,8 +68,8 @@ public final class RunEvaluation {
     }
 
     /** Returns whether the number of rounds was fixed or sequential. */
-    public Design design() {
-        return run.manifest().stopping().isPresent() ? Design.SEQUENTIAL : Design.PAIRED;
+    public ComparisonDesign design() {
+        return run.manifest().stopping().isPresent() ? ComparisonDesign.SEQUENTIAL : ComparisonDesign.PAIRED;
     }
 
     /** Returns the scenarios in the order of the tables. Every row is in exactly one. */
@@ -80,17 +78,17 @@ public final class RunEvaluation {
     }
 
     /** Returns all comparisons in the order of the scenarios. */
-    public List<Comparison> comparisons() {
+    public List<MetricComparison> comparisons() {
         return comparisons;
     }
 
     /** Returns the comparisons of a row with its baseline, the most important metric first. */
-    public List<Comparison> comparisons(final Member member) {
+    public List<MetricComparison> comparisons(final ScenarioMember member) {
         return byRow.getOrDefault(member.key(), List.of());
     }
 
     /** Returns the comparison of one metric of a row, if there is one. */
-    public Optional<Comparison> comparison(final Member member, final Metric metric) {
+    public Optional<MetricComparison> comparison(final ScenarioMember member, final Metric metric) {
         return comparisons(member).stream()
                 .filter(comparison -> comparison.metric().id().equals(metric.id()))
                 .findFirst();
@@ -100,7 +98,7 @@ public final class RunEvaluation {
     public Metric leadMetric(final Scenario scenario) {
         final Stream<Metric> compared = scenario.members().stream()
                 .flatMap(member -> comparisons(member).stream())
-                .map(Comparison::metric);
+                .map(MetricComparison::metric);
         final Stream<Metric> measured = scenario.suite().primaryMetrics().stream()
                 .filter(metric -> scenario.members().stream()
                         .anyMatch(member -> value(member, metric).isPresent()));
@@ -110,18 +108,18 @@ public final class RunEvaluation {
     }
 
     /** Returns the value to print. If the metric was compared, it is the value from which the ratio was computed. */
-    public MetricValue value(final Member member, final Metric metric) {
+    public MetricValue value(final ScenarioMember member, final Metric metric) {
         return comparison(member, metric)
-                .map(Comparison::value)
+                .map(MetricComparison::value)
                 .or(() -> byBaseline.getOrDefault(member.key(), List.of()).stream()
                         .filter(comparison -> comparison.metric().id().equals(metric.id()))
-                        .map(Comparison::baselineValue)
+                        .map(MetricComparison::baselineValue)
                         .findFirst())
                 .orElseGet(() -> MetricValue.of(member.row(), metric));
     }
 
     /** Returns the findings about a row. */
-    public Validity validity(final Member member) {
+    public Validity validity(final ScenarioMember member) {
         return session(member.key()).validity();
     }
 
@@ -133,24 +131,25 @@ public final class RunEvaluation {
 
     /** Returns the scenario of a row of the run. */
     public Scenario scenario(final RowKey row) {
-        return Objects.requireNonNull(scenarioOfRow.get(row));
+        return Objects.requireNonNull(scenarioByRow.get(row));
     }
 
     /** Returns the regression gate. An incomplete run, and a variant that lacks a scenario, leave it undecided. */
-    public Gate gate() {
-        final List<String> gaps = new ArrayList<>();
+    public RegressionGate gate() {
+        final List<String> otherUndecided = new ArrayList<>();
         if (!run.manifest().complete()) {
-            gaps.add("the run is incomplete");
+            otherUndecided.add("the run is incomplete");
         }
         for (final Scenario scenario : scenarios) {
             if (hasVariants() && !scenario.parameter().isEmpty()) {
                 run.manifest().comparison().variants().stream()
                         .filter(variant -> scenario.members().stream()
                                 .noneMatch(member -> member.key().variant().equals(variant.name())))
-                        .forEach(variant -> gaps.add(variant.name() + " (" + scenario.fullTitle() + "): not measured"));
+                        .forEach(variant ->
+                                otherUndecided.add(variant.name() + " (" + scenario.fullTitle() + "): not measured"));
             }
         }
-        return Gate.of(comparisons, comparison -> fullName(comparison.row()), gaps);
+        return RegressionGate.of(comparisons, comparison -> fullName(comparison.row()), otherUndecided);
     }
 
     private boolean hasVariants() {

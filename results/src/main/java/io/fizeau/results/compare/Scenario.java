@@ -1,7 +1,6 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.Document;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.Suite;
 import java.util.List;
@@ -12,26 +11,14 @@ import java.util.stream.Collectors;
 /**
  * The rows of a run that differ only in their variant, or in the parameter that their suite compares.
  *
- * @param suite for a benchmark without a suite, a descriptor that is derived from JMH's mode and unit.
+ * @param suite the suite; for a benchmark without one, a descriptor derived from JMH's mode and unit.
  * @param key the benchmark and the parameters that the rows share.
  * @param labels the text for each shared parameter that the title names, in order.
  * @param parameter the compared parameter, or {@code variant}; empty for rows that cannot be compared.
- * @param members in the planned order.
+ * @param members the rows in planned order.
  */
-public record Scenario(Suite suite, RowKey key, Map<String, String> labels, String parameter, List<Member> members) {
-    /**
-     * A row of a scenario.
-     *
-     * @param name distinguishes the row within the scenario.
-     * @param baseline empty if the row is a baseline or is not compared.
-     * @param isFloor whether the row measures only the harness.
-     */
-    public record Member(Row row, String name, Optional<RowKey> baseline, boolean isFloor) {
-        /** Returns the key of the row. */
-        public RowKey key() {
-            return row.key();
-        }
-    }
+public record Scenario(
+        Suite suite, RowKey key, Map<String, String> labels, String parameter, List<ScenarioMember> members) {
 
     /** Returns the shared parameters that a reader needs, such as {@code 32 B, link delay=20ms}; may be empty. */
     public String title() {
@@ -48,11 +35,11 @@ public record Scenario(Suite suite, RowKey key, Map<String, String> labels, Stri
 
     /** Returns the titles of the suite and the scenario. */
     public String fullTitle() {
-        return Document.joined(", ", suite.title(), title());
+        return Document.joinNonEmpty(", ", suite.title(), title());
     }
 
     /** Returns the member with the given key, or throws {@link java.util.NoSuchElementException}. */
-    public Member member(final RowKey row) {
+    public ScenarioMember member(final RowKey row) {
         return members.stream()
                 .filter(member -> member.key().equals(row))
                 .findFirst()
@@ -60,7 +47,7 @@ public record Scenario(Suite suite, RowKey key, Map<String, String> labels, Stri
     }
 
     /** Returns the members that are the baseline of another member. */
-    public List<Member> baselines() {
+    public List<ScenarioMember> baselines() {
         return members.stream()
                 .filter(member ->
                         members.stream().anyMatch(other -> other.baseline().equals(Optional.of(member.key()))))

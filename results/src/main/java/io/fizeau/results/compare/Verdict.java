@@ -1,7 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.stats.RatioEstimate;
-import io.fizeau.results.suite.Direction;
+import io.fizeau.results.suite.MetricDirection;
 
 /** The result of comparing one metric of a row with its baseline, or the reason why there is none. */
 public enum Verdict {
@@ -9,7 +9,7 @@ public enum Verdict {
     WORSE("worse", "significant after Holm's correction"),
     /** Significantly better. */
     BETTER("better", "significant after Holm's correction"),
-    /** No difference that matters. */
+    /** Equivalent within the threshold. */
     EQUIVALENT("equivalent", "the confidence interval lies within the threshold"),
     /** Neither a difference nor equivalence was shown. */
     INCONCLUSIVE("inconclusive", "neither a significant difference nor equivalence"),
@@ -71,12 +71,15 @@ public enum Verdict {
 
     /** Returns the result of the test. Equivalence has priority, because a significant difference may be negligible. */
     static Verdict of(
-            final RatioEstimate ratio, final boolean isSignificant, final Direction better, final double threshold) {
+            final RatioEstimate ratio,
+            final boolean isSignificant,
+            final MetricDirection better,
+            final double threshold) {
         if (ratio.isWithin(threshold)) {
             return EQUIVALENT;
         }
         if (isSignificant) {
-            return (ratio.ratio() < 1) == (better == Direction.LESS) ? BETTER : WORSE;
+            return (ratio.ratio() < 1) == (better == MetricDirection.LOWER) ? BETTER : WORSE;
         }
         return INCONCLUSIVE;
     }

@@ -1,4 +1,4 @@
-/** How rows compare: the transports of one run, and two sides measured in turn or at different times. */
+/** Statistical comparison of rows: within one run, and between interleaved or separate runs. */
 @NullMarked
 package io.fizeau.results.compare;
 

@@ -7,35 +7,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Labels, parameters and file names may hold control characters. A terminal would obey them, and a line break would end a table's line;
- * so they are shown as escapes: {@code \n}, {@code \t}, {@code \x1b}. Stateless.
+ * Escapes control characters in labels, parameters and file names as {@code \n}, {@code \t} or {@code \x1b}. Unescaped,
+ * a terminal would interpret them and a line break would split a table row. Stateless.
  */
 public final class ControlCharacters {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     private ControlCharacters() {}
 
-    /**
-     * {@return the text with each control character as its escape; the same text if it has none}
-     *
-     * @param text of one line or one cell.
-     */
-    public static String escaped(final String text) {
+    /** Returns the text with each control character replaced by its escape sequence. */
+    public static String escape(final String text) {
         return CONTROL.matcher(text)
-                .replaceAll(
-                        found -> Matcher.quoteReplacement(escape(found.group().charAt(0))));
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(escapeSequence(match.group().charAt(0))));
     }
 
-    /**
-     * {@return the lines as one text that ends in a line break}
-     *
-     * @param lines each of them is escaped.
-     */
-    public static String joined(final List<String> lines) {
-        return lines.stream().map(ControlCharacters::escaped).collect(Collectors.joining("\n", "", "\n"));
+    /** Escapes each line and joins them into a text that ends with a line break. */
+    public static String escapeAndJoin(final List<String> lines) {
+        return lines.stream().map(ControlCharacters::escape).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static String escape(final char c) {
+    private static String escapeSequence(final char c) {
         return switch (c) {
             case '\n' -> "\\n";
             case '\r' -> "\\r";

@@ -12,20 +12,21 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Named values in order: an object of JSON or a record of CSV. A value is a text, a number, a boolean, a {@link Summary}, other fields,
- * a map, or a collection of these. A number that is not finite is absent. One thread.
+ * Ordered name-value pairs that form a JSON object or a CSV record. A value is a string, number, boolean,
+ * {@link Summary}, nested {@link Fields}, or a map or collection of these. Non-finite numbers are written as missing
+ * values. Not thread-safe.
  */
 public final class Fields {
     private final Map<String, Object> values = new LinkedHashMap<>();
 
-    /** {@return the number of forks, their median and their range} */
+    /** Returns the fork count, median and range of a summary. */
     public static Fields of(final Summary summary) {
         return new Fields()
                 .with("forks", summary.count())
                 .with("median", summary.median())
                 .with("min", summary.min())
                 .with("max", summary.max())
-                .with("uncertain", summary.uncertain());
+                .with("uncertain", summary.uncertainCount());
     }
 
     /** Adds a value, or replaces the one of that name. */
@@ -34,15 +35,15 @@ public final class Fields {
         return this;
     }
 
-    /** Adds all values of other fields. */
-    public Fields with(final Fields others) {
-        values.putAll(others.values);
+    /** Adds all values of another instance. */
+    public Fields with(final Fields other) {
+        values.putAll(other.values);
         return this;
     }
 
     /**
-     * {@return the same, named as columns of CSV: {@code p50Ns} becomes {@code p50_ns}, and {@code sentPerSecond}
-     * {@code sent_per_s}}
+     * Returns a copy with CSV column names: {@code p50Ns} becomes {@code p50_ns}, and {@code sentPerSecond} becomes
+     * {@code sent_per_s}.
      */
     public Fields columns() {
         final Fields columns = new Fields();
@@ -51,14 +52,14 @@ public final class Fields {
         return columns;
     }
 
-    /** {@return the value as one field of CSV; the median of a summary, and empty if there is none} */
+    /** Returns a value as a CSV field: the median for a summary, and an empty string if the value is missing. */
     String text(final String name) {
         return cell(values.getOrDefault(name, ""));
     }
 
     private static String cell(final Object value) {
-        if (value instanceof Collection<?> several) {
-            return several.stream().map(Fields::cell).collect(Collectors.joining("; "));
+        if (value instanceof Collection<?> collection) {
+            return collection.stream().map(Fields::cell).collect(Collectors.joining("; "));
         }
         if (value instanceof Summary summary) {
             return Csv.number(summary.median());
@@ -88,9 +89,9 @@ public final class Fields {
             map.forEach((name, inner) -> fields.with(name.toString(), inner));
             return fields.json();
         }
-        if (value instanceof Collection<?> several) {
+        if (value instanceof Collection<?> collection) {
             final ArrayNode array = nodes.arrayNode();
-            several.forEach(each -> array.add(json(each)));
+            collection.forEach(element -> array.add(json(element)));
             return array;
         }
         if (value instanceof Double number) {
@@ -102,7 +103,7 @@ public final class Fields {
         return value instanceof Boolean flag ? nodes.booleanNode(flag) : nodes.textNode(value.toString());
     }
 
-    /** {@return the fields as JSON on one line} */
+    /** Returns the fields as single-line JSON. */
     @Override
     public String toString() {
         return json().toString();

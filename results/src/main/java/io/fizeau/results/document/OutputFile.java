@@ -13,35 +13,29 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Writes files to where the user wants them. A regular file appears whole or stays as it was. A symbolic link is followed and stays a
- * link. Into anything else, such as a device or a pipe, the content is written. Stateless.
+ * Writes user-specified output files. A regular file is replaced atomically. A symbolic link is followed and preserved.
+ * Other targets, such as devices and pipes, are written in place. Stateless.
  */
 public final class OutputFile {
-    private static final Set<Path> STANDARD_OUTPUT =
+    private static final Set<Path> STDOUT_PATHS =
             Set.of(Path.of("/dev/stdout"), Path.of("/dev/fd/1"), Path.of("/proc/self/fd/1"));
 
     private OutputFile() {}
 
-    /**
-     * {@return whether this is another name for the standard output of this process}
-     *
-     * @param file any path.
-     */
+    /** Returns whether the path refers to the standard output of this process. */
     public static boolean isStandardOutput(final Path file) {
-        return STANDARD_OUTPUT.contains(file.normalize());
+        return STDOUT_PATHS.contains(file.normalize());
     }
 
     /**
-     * Writes a text in UTF-8.
+     * Writes text in UTF-8. The parent directory must exist.
      *
-     * @param file where to; its folder must be there.
-     * @param text the whole content.
-     * @throws IOException if the file cannot be written; a regular file is then as it was before.
+     * @throws IOException if the file cannot be written; a regular file is then unchanged.
      */
     public static void write(final Path file, final String text) throws IOException {
         final byte[] content = text.getBytes(StandardCharsets.UTF_8);
         if (isStandardOutput(file)) {
-            // Opened anew it would have a position of its own, and overwrite what was redirected before.
+            // Reopening stdout would get a separate file offset and overwrite output that was already redirected.
             final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
             out.write(content);
             return;
@@ -61,37 +55,37 @@ public final class OutputFile {
      */
     public static void writeNoFollow(final Path target, final String text) throws IOException {
         final byte[] content = text.getBytes(StandardCharsets.UTF_8);
-        final Path aside = temporarySibling(target);
+        final Path tempFile = temporarySibling(target);
         try {
-            Files.write(aside, content, StandardOpenOption.CREATE_NEW);
-            replace(target, aside);
+            Files.write(tempFile, content, StandardOpenOption.CREATE_NEW);
+            replace(target, tempFile);
         } finally {
-            Files.deleteIfExists(aside);
+            Files.deleteIfExists(tempFile);
         }
     }
 
     /**
-     * Gives the content of a finished file to another, and removes the first.
+     * Moves the content of a completed temporary file to the destination and deletes the temporary file.
      *
-     * @param aside the finished file, on the same file system as the other.
-     * @param file what gets the content; need not be there.
-     * @throws IOException if the file cannot be written.
+     * @param tempFile must be on the same file system as the destination.
+     * @param file the destination, which need not exist.
+     * @throws IOException if the destination cannot be written.
      */
-    public static void publish(final Path aside, final Path file) throws IOException {
+    public static void publish(final Path tempFile, final Path file) throws IOException {
         if (isWrittenInPlace(file)) {
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                Files.copy(aside, out);
+                Files.copy(tempFile, out);
             }
-            Files.delete(aside);
+            Files.delete(tempFile);
         } else if (Files.isSymbolicLink(file)) {
-            // The link may lead to another file system, onto which nothing can be moved at once.
+            // The link may point to another file system, where an atomic move is impossible.
             final Path target = target(file);
-            final Path beside = temporarySibling(target);
-            Files.copy(aside, beside);
-            replace(target, beside);
-            Files.delete(aside);
+            final Path tempCopy = temporarySibling(target);
+            Files.copy(tempFile, tempCopy);
+            replace(target, tempCopy);
+            Files.delete(tempFile);
         } else {
-            replace(file, aside);
+            replace(file, tempFile);
         }
     }
 
@@ -99,11 +93,11 @@ public final class OutputFile {
         return file.resolveSibling("." + UUID.randomUUID() + ".part");
     }
 
-    private static void replace(final Path file, final Path aside) throws IOException {
-        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    private static void replace(final Path file, final Path tempFile) throws IOException {
+        Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Through a link that leads to nothing yet, the file is made where the link points. */
+    /** Returns true for special files and for dangling symbolic links, whose target is then created. */
     private static boolean isWrittenInPlace(final Path file) {
         return Files.exists(file) ? !Files.isRegularFile(file) : Files.isSymbolicLink(file);
     }

@@ -1,12 +1,10 @@
 package io.fizeau.results.document;
 
-import io.fizeau.results.document.Answer.Records;
-import io.fizeau.results.document.Document.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The forms in which the commands write an answer. HTML is written by the report. */
+/** The output formats of the commands. HTML is rendered by the report package. */
 public enum OutputFormat {
     /** For a terminal. */
     TEXT,
@@ -17,24 +15,24 @@ public enum OutputFormat {
     /** For a README or an issue. */
     MARKDOWN;
 
-    /** The columns that a name before running text takes. */
+    /** The width of the label column. */
     private static final int INDENT = 10;
 
     /**
-     * {@return the answer in this form, ending in a line break}
+     * Renders the result in this format, ending with a line break.
      *
-     * @param isShort whether text leaves out what does not fit on one screen; the other forms are always complete.
+     * @param isAbridged whether text output is truncated to one screen; the other formats are always complete.
      */
-    public String write(final Answer answer, final boolean isShort) {
+    public String write(final CommandOutput result, final boolean isAbridged) {
         return switch (this) {
-            case TEXT -> text(answer.document(isShort));
-            case CSV -> csv(answer.records());
-            case JSON -> answer.data().json().toPrettyString() + '\n';
-            case MARKDOWN -> markdown(answer.document(false));
+            case TEXT -> text(result.document(isAbridged));
+            case CSV -> csv(result.records());
+            case JSON -> result.data().json().toPrettyString() + '\n';
+            case MARKDOWN -> markdown(result.document(false));
         };
     }
 
-    private static String csv(final Records records) {
+    private static String csv(final CsvRecords records) {
         return Csv.line(records.header())
                 + records.records().stream()
                         .map(record -> Csv.line(
@@ -43,72 +41,73 @@ public enum OutputFormat {
     }
 
     private static String text(final Document document) {
-        final List<String> out = new ArrayList<>(wrapped("", document.title(), document.width()));
-        addFacts(out, document.facts(), document.width());
-        for (final Document.Table table : document.tables()) {
+        final List<String> out = new ArrayList<>(wrap("", document.title(), document.width()));
+        addLabeledLines(out, document.header(), document.width());
+        for (final DocumentTable table : document.tables()) {
             out.add("");
             if (!table.title().isEmpty()) {
                 out.add(table.title());
             }
             out.addAll(table.grid().text());
-            addFacts(out, table.remarks(), document.width());
+            addLabeledLines(out, table.footer(), document.width());
         }
         out.add("");
-        document.notes().forEach(note -> out.addAll(wrapped("", note, document.width())));
-        addFacts(out, document.remarks(), document.width());
-        return ControlCharacters.joined(out);
+        document.footnotes().forEach(note -> out.addAll(wrap("", note, document.width())));
+        addLabeledLines(out, document.footer(), document.width());
+        return ControlCharacters.escapeAndJoin(out);
     }
 
-    /** A name stands before the first of its facts only. */
-    private static void addFacts(final List<String> out, final List<Fact> facts, final int width) {
+    /** Prints a label only on the first of consecutive lines that share it. */
+    private static void addLabeledLines(final List<String> out, final List<LabeledText> labeledLines, final int width) {
         String name = "";
-        for (final Fact fact : facts) {
+        for (final LabeledText labeledLine : labeledLines) {
             // A command stays on one line, so that it can be copied.
-            final int most = fact.text().matches("(printf .* && )?\\./fizeau .*") ? Integer.MAX_VALUE : width;
-            out.addAll(wrapped(fact.name().equals(name) ? " " : fact.name(), fact.text(), most));
-            name = fact.name();
+            final int maxWidth =
+                    labeledLine.text().matches("(printf .* && )?\\./fizeau .*") ? Integer.MAX_VALUE : width;
+            out.addAll(wrap(labeledLine.name().equals(name) ? " " : labeledLine.name(), labeledLine.text(), maxWidth));
+            name = labeledLine.name();
         }
     }
 
     private static String markdown(final Document document) {
         final List<String> out = new ArrayList<>(List.of("**" + document.title() + "**", ""));
-        out.addAll(bullets(document.facts()));
-        for (final Document.Table table : document.tables()) {
+        out.addAll(bullets(document.header()));
+        for (final DocumentTable table : document.tables()) {
             out.add("");
             if (!table.title().isEmpty()) {
                 out.addAll(List.of("**" + table.title() + "**", ""));
             }
             out.addAll(table.grid().markdown());
-            if (!table.remarks().isEmpty()) {
+            if (!table.footer().isEmpty()) {
                 out.add("");
-                out.addAll(bullets(table.remarks()));
+                out.addAll(bullets(table.footer()));
             }
         }
         out.add("");
-        document.notes().forEach(note -> out.add("- " + note));
-        out.addAll(bullets(document.remarks()));
-        return ControlCharacters.joined(out);
+        document.footnotes().forEach(note -> out.add("- " + note));
+        out.addAll(bullets(document.footer()));
+        return ControlCharacters.escapeAndJoin(out);
     }
 
-    private static List<String> bullets(final List<Fact> facts) {
-        return facts.stream()
-                .map(fact -> "- " + fact.name() + ": " + fact.text())
+    private static List<String> bullets(final List<LabeledText> labeledLines) {
+        return labeledLines.stream()
+                .map(labeledLine -> "- " + labeledLine.name() + ": " + labeledLine.text())
                 .toList();
     }
 
-    /** Running text in lines of a width, with a name before the first. */
-    private static List<String> wrapped(final String name, final String text, final int width) {
+    /** Wraps text to the given width, with a label before the first line. */
+    private static List<String> wrap(final String name, final String text, final int width) {
         final int indent = name.isEmpty() ? 0 : INDENT;
         final List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(name).append(" ".repeat(Math.max(0, indent - name.length())));
-        int content = line.length();
+        int contentStart = line.length();
         for (final String word : text.strip().split("\\s+", -1)) {
-            if (line.length() > content && line.length() + 1 + word.length() > width) {
+            if (line.length() > contentStart && line.length() + 1 + word.length() > width) {
                 lines.add(line.toString());
                 line = new StringBuilder(" ".repeat(name.isEmpty() ? 4 : INDENT));
-                content = line.length();
+                contentStart = line.length();
             }
-            if (line.length() > content) {
+            if (line.length() > contentStart) {
                 line.append(' ');
             }
             line.append(word);

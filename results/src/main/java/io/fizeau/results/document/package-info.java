@@ -1,4 +1,4 @@
-/** What a command answers, and the forms in which it is written. Knows nothing about runs. */
+/** Command results and their output formats. This package does not depend on runs. */
 @NullMarked
 package io.fizeau.results.document;
 

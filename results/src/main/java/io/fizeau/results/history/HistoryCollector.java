@@ -1,13 +1,10 @@
 package io.fizeau.results.history;
 
-import io.fizeau.results.document.Figures;
-import io.fizeau.results.history.Histories.HistoryOptions;
-import io.fizeau.results.history.History.ChangePoint;
-import io.fizeau.results.history.History.HistoryPoint;
-import io.fizeau.results.history.History.Scenario;
-import io.fizeau.results.metric.Measure;
-import io.fizeau.results.metric.Measures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetric;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.HostProbeResults;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
@@ -15,9 +12,9 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.stats.ChangeDetectionSettings;
+import io.fizeau.results.stats.DetectedChange;
 import io.fizeau.results.stats.EDivisive;
-import io.fizeau.results.stats.EDivisive.Change;
-import io.fizeau.results.stats.EDivisive.ChangeSettings;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
@@ -40,125 +37,125 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Takes from each run what its rows' histories need, and lets go of the rest. One thread. */
+/** Extracts the history points from each run without retaining the run. Not thread-safe. */
 final class HistoryCollector {
     private final HistoryOptions options;
-    private final Map<Path, String> names;
+    private final Map<Path, String> runNames;
     private final Map<SeriesKey, Series> series = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
-    private final Set<Object> seen = new HashSet<>();
-    private final Set<String> others = new TreeSet<>();
-    private final Set<String> otherMeasures = new LinkedHashSet<>();
-    private final Map<Scenario, List<String>> without = new LinkedHashMap<>();
-    private final Map<Scenario, List<String>> firstMetrics = new HashMap<>();
-    private int order;
+    private final Set<Object> seenRuns = new HashSet<>();
+    private final Set<String> unmatchedRows = new TreeSet<>();
+    private final Set<String> availableMetrics = new LinkedHashSet<>();
+    private final Map<HistoryScenario, List<String>> runsWithoutMetric = new LinkedHashMap<>();
+    private final Map<HistoryScenario, List<String>> firstMetrics = new HashMap<>();
+    private int runIndex;
 
     /** Each metric and unit of a row has its own series, so that the first run cannot displace the others. */
-    private record SeriesKey(Scenario scenario, String metric, String unit) {}
+    private record SeriesKey(HistoryScenario scenario, String metric, String unit) {}
 
-    /**
-     * @param names of the runs by their locations.
-     */
-    HistoryCollector(final HistoryOptions options, final Map<Path, String> names) {
-        this.names = names;
+    /** Creates a collector with the display name of each run location. */
+    HistoryCollector(final HistoryOptions options, final Map<Path, String> runNames) {
+        this.runNames = runNames;
         this.options = options;
     }
 
-    void unreadable(final ResultsException e) {
-        (e.holdsNothing() ? notices : problems).add(String.valueOf(e.getMessage()));
+    void onReadError(final ResultsException e) {
+        (e.isEmptyRun() ? notices : problems).add(String.valueOf(e.getMessage()));
     }
 
     void add(final Run run) {
-        if (!options.isMeant(run)) {
+        if (!options.matches(run)) {
             return;
         }
         notices.addAll(run.files().warnings());
-        if (seen.contains(run.identity())) {
-            notices.add(run.location() + ": is a run that is here already; it counts once");
+        if (seenRuns.contains(run.identity())) {
+            notices.add(run.location() + ": duplicate run; it is counted once");
             return;
         }
         // Evaluated before any state changes, so that a run that fails contributes nothing.
-        final Map<RowKey, List<Measure>> measures = new HashMap<>();
+        final Map<RowKey, List<RowMetric>> selectedMetrics = new HashMap<>();
         final Map<RowKey, List<HistoryPoint>> points = new HashMap<>();
         for (final Row row : run.rows()) {
-            if (options.isMeant(row.key())) {
-                final List<Measure> ofRow = measures(row);
-                measures.put(row.key(), ofRow);
-                points.put(row.key(), points(run, row, ofRow));
+            if (options.matches(row.key())) {
+                final List<RowMetric> rowMetrics = selectedMetrics(row);
+                selectedMetrics.put(row.key(), rowMetrics);
+                points.put(row.key(), points(run, row, rowMetrics));
             }
         }
-        seen.add(run.identity());
+        seenRuns.add(run.identity());
         run.problems().forEach(problem -> notices.add(run.location() + ": " + problem));
-        order++;
+        runIndex++;
         for (final Row row : run.rows()) {
-            final List<Measure> ofRow = measures.get(row.key());
-            if (ofRow == null) {
-                others.add(row.key().simpleName() + ' ' + row.key().transport());
-            } else if (ofRow.isEmpty()) {
-                miss(run, row);
+            final List<RowMetric> rowMetrics = selectedMetrics.get(row.key());
+            if (rowMetrics == null) {
+                unmatchedRows.add(row.key().simpleName() + ' ' + row.key().transport());
+            } else if (rowMetrics.isEmpty()) {
+                addMissingMetric(run, row);
             } else {
-                add(run, row.key(), ofRow, Objects.requireNonNull(points.get(row.key())));
+                add(run, row.key(), rowMetrics, Objects.requireNonNull(points.get(row.key())));
             }
         }
     }
 
-    private void miss(final Run run, final Row row) {
-        without.computeIfAbsent(Scenario.of(run, row.key()), key -> new ArrayList<>())
+    private void addMissingMetric(final Run run, final Row row) {
+        runsWithoutMetric
+                .computeIfAbsent(HistoryScenario.of(run, row.key()), key -> new ArrayList<>())
                 .add(run.name());
         if (series.isEmpty()) {
-            Measures.of(row).forEach(measure -> otherMeasures.add(measure.name()));
+            RowMetrics.of(row).forEach(rowMetric -> availableMetrics.add(rowMetric.name()));
         }
     }
 
     /** Without a suite, only JMH's own result is primary. */
-    private List<Measure> measures(final Row row) {
+    private List<RowMetric> selectedMetrics(final Row row) {
         if (!options.metric().isEmpty()) {
-            return Measures.find(row, options.metric()).stream().toList();
+            return RowMetrics.find(row, options.metric()).stream().toList();
         }
         return row.suite().isPresent()
-                ? Measures.primary(row)
-                : Measures.headline(row).stream().toList();
+                ? RowMetrics.primary(row)
+                : RowMetrics.headline(row).stream().toList();
     }
 
-    private void add(final Run run, final RowKey row, final List<Measure> measures, final List<HistoryPoint> points) {
-        final Scenario scenario = Scenario.of(run, row);
-        final List<String> metrics = measures.stream()
-                .map(measure -> measure.name() + " in " + measure.unit())
+    private void add(
+            final Run run, final RowKey row, final List<RowMetric> selectedMetrics, final List<HistoryPoint> points) {
+        final HistoryScenario scenario = HistoryScenario.of(run, row);
+        final List<String> metrics = selectedMetrics.stream()
+                .map(rowMetric -> rowMetric.name() + " in " + rowMetric.unit())
                 .toList();
         final List<String> first = firstMetrics.computeIfAbsent(scenario, key -> metrics);
         if (Collections.disjoint(first, metrics)) {
             problems.add(run.location() + ": " + row + " has " + metrics.get(0) + " where another run has "
                     + first.get(0) + "; they are shown separately");
         }
-        final Series.Machine machine = Series.Machine.of(
+        final Series.HostProfile machine = Series.HostProfile.of(
                 run.manifest(),
                 variant(run, row).map(Variant::jvm).orElse(run.manifest().jvm()),
                 run.rows().stream()
                         .filter(each -> each.key().equals(row))
-                        .flatMap(each -> each.okForks().stream())
+                        .flatMap(each -> each.successfulForks().stream())
                         .anyMatch(Slices::isSliced));
-        for (int i = 0; i < measures.size(); i++) {
-            final Measure measure = measures.get(i);
+        for (int i = 0; i < selectedMetrics.size(); i++) {
+            final RowMetric rowMetric = selectedMetrics.get(i);
             series.computeIfAbsent(
-                            new SeriesKey(scenario, measure.name(), measure.unit()),
-                            key -> new Series(scenario, measure))
-                    .add(order, machine, points.get(i));
+                            new SeriesKey(scenario, rowMetric.name(), rowMetric.unit()),
+                            key -> new Series(scenario, rowMetric))
+                    .add(runIndex, machine, points.get(i));
         }
     }
 
-    private List<HistoryPoint> points(final Run run, final Row row, final List<Measure> measures) {
+    private List<HistoryPoint> points(final Run run, final Row row, final List<RowMetric> selectedMetrics) {
         final Manifest manifest = run.manifest();
         final Map<String, String> build =
                 variant(run, row.key()).map(Variant::build).orElse(manifest.build());
         final Validity validity = Validity.of(run, row);
-        return measures.stream()
-                .map(measure -> new HistoryPoint(
-                        names.getOrDefault(run.location(), ""),
+        return selectedMetrics.stream()
+                .map(rowMetric -> new HistoryPoint(
+                        runNames.getOrDefault(run.location(), ""),
                         manifest.startedAt(),
                         manifest.label(),
                         Manifest.commit(build),
-                        MetricValue.of(measure, row.okForks()),
+                        MetricValue.of(rowMetric, row.successfulForks()),
                         validity,
                         List.of()))
                 .toList();
@@ -170,115 +167,120 @@ final class HistoryCollector {
 
     Histories histories() {
         final List<History> rows = series.values().stream()
-                .map(joined -> joined.history(options.change(), problems))
+                .map(rowSeries -> rowSeries.history(options.change(), problems))
                 .toList();
         if (rows.isEmpty()) {
-            sayWhyThereIsNone();
+            reportEmptySelection();
         }
-        series.forEach((key, joined) -> without.getOrDefault(key.scenario(), List.of())
-                .forEach(run -> notices.add(run + ": no fork of " + key.scenario() + " has " + joined.measure.name()
-                        + "; the run is missing in its history")));
+        series.forEach((key, rowSeries) -> runsWithoutMetric
+                .getOrDefault(key.scenario(), List.of())
+                .forEach(run -> notices.add(run + ": no fork of " + key.scenario() + " has "
+                        + rowSeries.rowMetric.name() + "; the run is excluded from its history")));
         return new Histories(
                 rows,
                 problems.stream().distinct().toList(),
                 notices.stream().distinct().toList());
     }
 
-    private void sayWhyThereIsNone() {
-        if (!otherMeasures.isEmpty()) {
-            problems.add(
-                    "no row has a metric " + options.metric() + "; there are: " + String.join(", ", otherMeasures));
-        } else if (!others.isEmpty()) {
-            problems.add("no row is meant by the options; there are: " + String.join(", ", others));
+    private void reportEmptySelection() {
+        if (!availableMetrics.isEmpty()) {
+            problems.add("no row has the metric " + options.metric() + "; available: "
+                    + String.join(", ", availableMetrics));
+        } else if (!unmatchedRows.isEmpty()) {
+            problems.add("no row matches the options; available: " + String.join(", ", unmatchedRows));
         } else if (problems.isEmpty()) {
             problems.add(
-                    "no run" + (options.label().isEmpty() ? "" : " with the label " + options.label()) + " is there");
+                    "no run" + (options.label().isEmpty() ? "" : " with the label " + options.label()) + " was found");
         }
     }
 
-    /** The points of one row as they come, and the history that they make once all are there. One thread. */
+    /** Accumulates the points of one series and builds its history. Not thread-safe. */
     private static final class Series {
-        /** The place of a change is told to within about so many runs; a change of the machine this near may be the cause. */
-        static final int NEAR = 2;
+        /** The approximate accuracy of a change point, in runs. A host change within this distance may be its cause. */
+        static final int MAX_CAUSE_DISTANCE = 2;
 
-        private final Scenario scenario;
-        private final Measure measure;
-        private final List<Entry> entries = new ArrayList<>();
+        private final HistoryScenario scenario;
+        private final RowMetric rowMetric;
+        private final List<SeriesEntry> entries = new ArrayList<>();
 
-        Series(final Scenario scenario, final Measure measure) {
+        Series(final HistoryScenario scenario, final RowMetric rowMetric) {
             this.scenario = scenario;
-            this.measure = measure;
+            this.rowMetric = rowMetric;
         }
 
-        void add(final int place, final Machine machine, final HistoryPoint point) {
-            entries.add(new Entry(place, machine, point));
+        void add(final int runIndex, final HostProfile machine, final HistoryPoint point) {
+            entries.add(new SeriesEntry(runIndex, machine, point));
         }
 
-        /** Runs that do not say when they began are kept only among their like, in the order in which they came. */
-        History history(final ChangeSettings settings, final List<String> problems) {
-            final boolean isTimed = entries.stream().anyMatch(Entry::isTimed);
+        /** Builds the history. Runs without a start time are kept, in input order, only if no run has a start time. */
+        History history(final ChangeDetectionSettings settings, final List<String> problems) {
+            final boolean hasStartTime = entries.stream().anyMatch(SeriesEntry::hasStartTime);
             entries.stream()
-                    .filter(e -> isTimed && !e.isTimed())
+                    .filter(e -> hasStartTime && !e.hasStartTime())
                     .forEach(e -> problems.add(
-                            e.point.run() + ": does not say when it began, so it has no place among runs that do"));
-            final List<Entry> ordered = entries.stream()
-                    .filter(e -> !isTimed || e.isTimed())
-                    .sorted(Comparator.comparing(Entry::startedAt).thenComparingInt(e -> e.place))
+                            e.point.run() + ": has no start time and cannot be ordered among the other runs"));
+            final List<SeriesEntry> ordered = entries.stream()
+                    .filter(e -> !hasStartTime || e.hasStartTime())
+                    .sorted(Comparator.comparing(SeriesEntry::startedAt).thenComparingInt(e -> e.runIndex))
                     .toList();
             final List<HistoryPoint> points = IntStream.range(0, ordered.size())
-                    .mapToObj(
-                            i -> i == 0 ? ordered.get(0).point : ordered.get(i).after(ordered.get(i - 1).machine))
+                    .mapToObj(i ->
+                            i == 0 ? ordered.get(0).point : ordered.get(i).withChangesSince(ordered.get(i - 1).machine))
                     .toList();
             return history(
                     points,
-                    ordered.stream().mapToDouble(e -> e.machine.floorNs()).toArray(),
+                    ordered.stream().mapToDouble(e -> e.machine.baselineRttNs()).toArray(),
                     settings);
         }
 
         private History history(
-                final List<HistoryPoint> points, final double[] floorsNs, final ChangeSettings settings) {
-            final int[] counting = IntStream.range(0, points.size())
-                    .filter(i -> points.get(i).counts())
+                final List<HistoryPoint> points,
+                final double[] baselineRttsNs,
+                final ChangeDetectionSettings settings) {
+            final int[] usableIndexes = IntStream.range(0, points.size())
+                    .filter(i -> points.get(i).isUsable())
                     .toArray();
-            final List<String> remarks = warnings(points);
-            final int first = Math.max(0, counting.length - EDivisive.MOST_VALUES);
+            final List<String> warnings = warnings(points);
+            final int first = Math.max(0, usableIndexes.length - EDivisive.MAX_SERIES_LENGTH);
             if (first > 0) {
-                remarks.add("change-point detection uses the last " + EDivisive.MOST_VALUES + " of " + counting.length
-                        + " valid runs");
+                warnings.add("change-point detection uses the last " + EDivisive.MAX_SERIES_LENGTH + " of "
+                        + usableIndexes.length + " valid runs");
             }
-            final boolean isSearched = counting.length >= 2 * settings.minSegment();
+            final boolean isSearched = usableIndexes.length >= 2 * settings.minSegment();
             if (!isSearched) {
-                remarks.add("change-point detection needs " + 2 * settings.minSegment() + " valid runs");
+                warnings.add("change-point detection needs " + 2 * settings.minSegment() + " valid runs");
             }
-            final double[] values = IntStream.range(first, counting.length)
-                    .mapToDouble(i -> points.get(counting[i]).value().value())
+            final double[] values = IntStream.range(first, usableIndexes.length)
+                    .mapToDouble(i -> points.get(usableIndexes[i]).value().value())
                     .toArray();
-            final double[] controlNs = IntStream.range(first, counting.length)
-                    .mapToDouble(i -> floorsNs[counting[i]])
+            final double[] controlNs = IntStream.range(first, usableIndexes.length)
+                    .mapToDouble(i -> baselineRttsNs[usableIndexes[i]])
                     .toArray();
-            final List<Change> found = EDivisive.find(values, settings);
-            final List<Change> ofMachine =
-                    found.isEmpty() || !Arrays.stream(controlNs).allMatch(Double::isFinite)
+            final List<DetectedChange> detected = EDivisive.find(values, settings);
+            final List<DetectedChange> baselineChanges =
+                    detected.isEmpty() || !Arrays.stream(controlNs).allMatch(Double::isFinite)
                             ? List.of()
                             : EDivisive.find(controlNs, settings);
             final List<ChangePoint> changes = new ArrayList<>();
-            for (int i = 0; i < found.size(); i++) {
-                final int at = found.get(i).index();
-                final int from = i == 0 ? 0 : found.get(i - 1).index();
-                final int to = i + 1 < found.size() ? found.get(i + 1).index() : values.length;
-                final List<String> machine = new ArrayList<>(machineChanges(points, counting, first + at));
-                if (ofMachine.stream().anyMatch(change -> Math.abs(change.index() - at) <= NEAR)) {
-                    machine.add("round trip over a Unix socket: " + Figures.duration(median(controlNs, from, at))
-                            + " to " + Figures.duration(median(controlNs, at, to)));
+            for (int i = 0; i < detected.size(); i++) {
+                final int changeIndex = detected.get(i).index();
+                final int from = i == 0 ? 0 : detected.get(i - 1).index();
+                final int to = i + 1 < detected.size() ? detected.get(i + 1).index() : values.length;
+                final List<String> hostChanges =
+                        new ArrayList<>(machineChanges(points, usableIndexes, first + changeIndex));
+                if (baselineChanges.stream()
+                        .anyMatch(change -> Math.abs(change.index() - changeIndex) <= MAX_CAUSE_DISTANCE)) {
+                    hostChanges.add("Unix socket RTT: " + NumberFormats.duration(median(controlNs, from, changeIndex))
+                            + " to " + NumberFormats.duration(median(controlNs, changeIndex, to)));
                 }
                 changes.add(new ChangePoint(
-                        counting[first + at],
-                        found.get(i).pValue(),
-                        median(values, from, at),
-                        median(values, at, to),
-                        machine));
+                        usableIndexes[first + changeIndex],
+                        detected.get(i).pValue(),
+                        median(values, from, changeIndex),
+                        median(values, changeIndex, to),
+                        hostChanges));
             }
-            return new History(scenario, measure, points, isSearched, changes, remarks);
+            return new History(scenario, rowMetric, points, isSearched, changes, warnings);
         }
 
         private List<String> warnings(final List<HistoryPoint> points) {
@@ -290,8 +292,8 @@ final class HistoryCollector {
                 warnings.add("warm-up had not settled in some runs");
             }
             final List<String> jdks = entries.stream()
-                    .map(entry -> entry.machine.facts().getOrDefault("jdk", ""))
-                    .filter(Machine::isKnown)
+                    .map(entry -> entry.machine.properties().getOrDefault("jdk", ""))
+                    .filter(HostProfile::isKnown)
                     .distinct()
                     .sorted()
                     .toList();
@@ -305,19 +307,19 @@ final class HistoryCollector {
             return Summary.of(Arrays.copyOfRange(values, from, to)).median();
         }
 
-        /** Those between the valid runs so many before the change and so many after its first. */
+        /** Returns the host changes within {@link #MAX_CAUSE_DISTANCE} valid runs of the change point. */
         private static List<String> machineChanges(
-                final List<HistoryPoint> points, final int[] counting, final int at) {
-            final int from = counting[Math.max(0, at - NEAR - 1)] + 1;
-            final int to = counting[Math.min(counting.length - 1, at + NEAR)];
+                final List<HistoryPoint> points, final int[] usableIndexes, final int changeIndex) {
+            final int from = usableIndexes[Math.max(0, changeIndex - MAX_CAUSE_DISTANCE - 1)] + 1;
+            final int to = usableIndexes[Math.min(usableIndexes.length - 1, changeIndex + MAX_CAUSE_DISTANCE)];
             return points.subList(Math.min(from, to), to + 1).stream()
                     .flatMap(point -> point.machineChanges().stream())
                     .distinct()
                     .toList();
         }
 
-        private record Entry(int place, Machine machine, HistoryPoint point) {
-            boolean isTimed() {
+        private record SeriesEntry(int runIndex, HostProfile machine, HistoryPoint point) {
+            boolean hasStartTime() {
                 return !startedAt().equals(Instant.MIN);
             }
 
@@ -329,7 +331,7 @@ final class HistoryCollector {
                 }
             }
 
-            HistoryPoint after(final Machine before) {
+            HistoryPoint withChangesSince(final HostProfile previous) {
                 return new HistoryPoint(
                         point.run(),
                         point.startedAt(),
@@ -337,34 +339,36 @@ final class HistoryCollector {
                         point.commit(),
                         point.value(),
                         point.validity(),
-                        machine.changesSince(before));
+                        machine.changesSince(previous));
             }
         }
 
         /**
-         * The properties of the machine that may explain a change within a series.
+         * The host properties that may explain a change within a series.
          *
-         * @param facts by name: CPU model and count, kernel, JDK, garbage collector, time slicing; empty if unknown.
-         * @param floorNs a round trip over a Unix socket, the mean of those before and after the run; NaN if unknown.
+         * @param properties CPU model and count, kernel, JDK, garbage collector and time slicing, by name; a value is empty
+         *     if unknown.
+         * @param baselineRttNs the Unix socket RTT, averaged over the probes before and after the run; NaN if unknown.
          */
-        record Machine(Map<String, String> facts, double floorNs) {
-            static Machine of(final Manifest manifest, final Map<String, String> jvm, final boolean isSliced) {
-                final Map<String, String> facts = new LinkedHashMap<>();
-                facts.put("cpu", manifest.host().getOrDefault("cpuModel", ""));
-                facts.put("CPUs", manifest.host().getOrDefault("availableProcessors", ""));
-                facts.put("kernel", kernel(manifest.host().getOrDefault("kernel", "")));
-                facts.put("jdk", jvm.getOrDefault("javaVersion", ""));
-                facts.put("collector", jvm.getOrDefault("collector", ""));
-                facts.put("method", isSliced ? "time-sliced" : "unsliced");
-                final Manifest.Probes probes = manifest.probes();
-                return new Machine(facts, (probes.unixSocketRttNsBefore() + probes.unixSocketRttNsAfter()) / 2);
+        record HostProfile(Map<String, String> properties, double baselineRttNs) {
+            static HostProfile of(final Manifest manifest, final Map<String, String> jvm, final boolean isSliced) {
+                final Map<String, String> properties = new LinkedHashMap<>();
+                properties.put("cpu", manifest.host().getOrDefault("cpuModel", ""));
+                properties.put("CPUs", manifest.host().getOrDefault("availableProcessors", ""));
+                properties.put("kernel", kernel(manifest.host().getOrDefault("kernel", "")));
+                properties.put("jdk", jvm.getOrDefault("javaVersion", ""));
+                properties.put("collector", jvm.getOrDefault("collector", ""));
+                properties.put("method", isSliced ? "time-sliced" : "unsliced");
+                final HostProbeResults probes = manifest.probes();
+                return new HostProfile(
+                        properties, (probes.unixSocketRttNsBefore() + probes.unixSocketRttNsAfter()) / 2);
             }
 
-            /** {@return what this one has other than the one before} A fact that either does not say is no change. */
-            List<String> changesSince(final Machine before) {
+            /** Returns the differences from the previous profile, ignoring properties that are unknown in either. */
+            List<String> changesSince(final HostProfile previous) {
                 final List<String> changes = new ArrayList<>();
-                facts.forEach((name, value) -> {
-                    final String old = before.facts.getOrDefault(name, "");
+                properties.forEach((name, value) -> {
+                    final String old = previous.properties.getOrDefault(name, "");
                     if (isKnown(value) && isKnown(old) && !value.equals(old)) {
                         changes.add(name + ": " + old + " to " + value);
                     }
@@ -376,7 +380,7 @@ final class HistoryCollector {
                 return !value.isEmpty() && !value.startsWith("unavailable");
             }
 
-            /** Linux names its builder and compiler as well. */
+            /** Extracts the version from a Linux banner, which also names the builder and the compiler. */
             private static String kernel(final String text) {
                 return text.replaceFirst("^Linux version (\\S+).*", "$1");
             }

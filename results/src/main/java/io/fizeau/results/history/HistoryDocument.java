@@ -1,19 +1,18 @@
 package io.fizeau.results.history;
 
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Document.Footnotes;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.Grid;
-import io.fizeau.results.document.Grid.Column;
-import io.fizeau.results.history.History.ChangePoint;
-import io.fizeau.results.history.History.HistoryPoint;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Basis;
-import io.fizeau.results.metric.Measure;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.stats.Summary;
-import io.fizeau.results.suite.Direction;
+import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
@@ -28,136 +27,138 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a person reads of histories: of one row its runs, of several rows a line each. Stateless. */
+/** Renders histories for display: one line per run for a single scenario, otherwise one line per series. Stateless. */
 final class HistoryDocument {
-    /** As many runs, or rows, as one screen has room for. */
-    static final int MOST_LINES = 30;
+    /** The max number of runs or series that fit on one screen. */
+    static final int MAX_LINES = 30;
 
     private static final int COMMIT_LENGTH = 10;
-    private static final int SECONDS_LENGTH = 19;
+    private static final int TIMESTAMP_LENGTH = 19;
 
     private HistoryDocument() {}
 
-    static Document of(final Histories histories, final boolean isShort) {
-        final int most = isShort ? MOST_LINES : Integer.MAX_VALUE;
+    static Document of(final Histories histories, final boolean isAbridged) {
+        final int maxLines = isAbridged ? MAX_LINES : Integer.MAX_VALUE;
         if (histories.rows().stream().map(History::scenario).distinct().count() != 1) {
-            return several(histories.rows(), most);
+            return overview(histories.rows(), maxLines);
         }
-        final List<Document> documents =
-                histories.rows().stream().map(history -> one(history, most)).toList();
+        final List<Document> documents = histories.rows().stream()
+                .map(history -> singleSeries(history, maxLines))
+                .toList();
         if (documents.size() == 1) {
             return documents.get(0);
         }
         return new Document(
-                Document.WIDE,
+                Document.WIDE_WIDTH,
                 "history of " + histories.rows().get(0).scenario(),
-                documents.get(0).facts(),
+                documents.get(0).header(),
                 documents.stream()
                         .map(document ->
-                                new Document.Table("", document.tables().get(0).grid(), document.remarks()))
+                                new DocumentTable("", document.tables().get(0).grid(), document.footer()))
                         .toList(),
                 List.of(),
                 List.of());
     }
 
     private static Document document(
-            final String title, final Grid grid, final List<String> footnotes, final List<String> remarks) {
+            final String title, final Grid grid, final List<String> footnotes, final List<String> notes) {
         return new Document(
-                Document.WIDE,
+                Document.WIDE_WIDTH,
                 title,
-                List.of(new Fact("basis", Basis.LEGEND)),
-                List.of(new Document.Table(grid)),
+                List.of(new LabeledText("basis", Basis.LEGEND)),
+                List.of(new DocumentTable(grid)),
                 footnotes,
-                Fact.of("notes", remarks).toList());
+                LabeledText.of("notes", notes).toList());
     }
 
-    private static Document one(final History history, final int most) {
-        final Measure measure = history.measure();
+    private static Document singleSeries(final History history, final int maxLines) {
+        final RowMetric rowMetric = history.rowMetric();
         final List<String> lines = new ArrayList<>();
-        final int hidden = Math.max(0, history.points().size() - most);
+        final int hiddenCount = Math.max(0, history.points().size() - maxLines);
         final Grid grid = new Grid(
-                Column.left("started (UTC)"),
-                Column.left("run"),
-                Column.left("commit"),
-                Column.right(measure.name()),
-                Column.leftJoined("range"),
-                Column.right("forks"),
-                Column.left("valid"));
-        for (int i = hidden; i < history.points().size(); i++) {
+                GridColumn.left("started (UTC)"),
+                GridColumn.left("run"),
+                GridColumn.left("commit"),
+                GridColumn.right(rowMetric.name()),
+                GridColumn.leftJoined("range"),
+                GridColumn.right("forks"),
+                GridColumn.left("valid"));
+        for (int i = hiddenCount; i < history.points().size(); i++) {
             final HistoryPoint point = history.points().get(i);
-            point.machineChanges().forEach(change -> grid.addHeading("-- the machine changed: " + change));
+            point.machineChanges().forEach(change -> grid.addHeading("-- host changed: " + change));
             for (final ChangePoint change : history.changes()) {
                 if (change.point() == i) {
-                    grid.addHeading("-- " + said(change, measure));
+                    grid.addHeading("-- " + describe(change, rowMetric));
                 }
             }
             grid.add(List.of(
                     time(point.startedAt()),
                     point.run(),
-                    shortened(point.commit(), COMMIT_LENGTH),
+                    truncate(point.commit(), COMMIT_LENGTH),
                     point.value().text(),
                     point.value().rangeText(),
                     Integer.toString(point.value().forks().count()),
                     validity(point.validity())));
         }
-        if (hidden > 0) {
-            lines.add(hidden + " earlier runs are not shown; --format csv has all");
+        if (hiddenCount > 0) {
+            lines.add(hiddenCount + " earlier runs are not shown; use --format csv for all");
             history.changes().stream()
-                    .filter(change -> change.point() < hidden)
+                    .filter(change -> change.point() < hiddenCount)
                     .forEach(change ->
-                            lines.add(history.points().get(change.point()).run() + ": " + said(change, measure)));
+                            lines.add(history.points().get(change.point()).run() + ": " + describe(change, rowMetric)));
         }
         if (history.isSearched()) {
             lines.add(verdict(history));
         }
-        lines.addAll(history.remarks());
-        return document(measure.name() + " of " + history.scenario(), grid, List.of(), lines);
+        lines.addAll(history.warnings());
+        return document(rowMetric.name() + " of " + history.scenario(), grid, List.of(), lines);
     }
 
-    private static Document several(final List<History> histories, final int most) {
-        final Set<String> names = differing(histories);
+    private static Document overview(final List<History> histories, final int maxLines) {
+        final Set<String> names = varyingParams(histories);
         final Map<String, String> benchmarks =
                 ShortNames.ofBenchmarks(histories.stream().map(History::row).toList());
         final Grid grid = new Grid(
-                Column.left("row"),
-                Column.left("metric"),
-                Column.right("runs"),
-                Column.right("first"),
-                Column.right("last"),
-                Column.left("changes"));
+                GridColumn.left("row"),
+                GridColumn.left("metric"),
+                GridColumn.right("runs"),
+                GridColumn.right("first"),
+                GridColumn.right("last"),
+                GridColumn.left("changes"));
         final Footnotes footnotes = new Footnotes();
         final List<History> ordered = histories.stream()
                 .sorted(Comparator.comparing(
                                 (History history) -> history.changes().isEmpty())
                         .thenComparing(history -> title(history, benchmarks, names)))
                 .toList();
-        for (final History history : ordered.subList(0, Math.min(ordered.size(), most))) {
-            final Measure measure = history.measure();
+        for (final History history : ordered.subList(0, Math.min(ordered.size(), maxLines))) {
+            final RowMetric rowMetric = history.rowMetric();
             final List<HistoryPoint> valid =
-                    history.points().stream().filter(HistoryPoint::counts).toList();
+                    history.points().stream().filter(HistoryPoint::isUsable).toList();
             grid.add(List.of(
                     title(history, benchmarks, names)
-                            + footnotes.marks(Stream.of(history.scenario().variantDefinition())
+                            + footnotes.references(Stream.of(history.scenario().variantDefinition())
                                     .filter(text -> !text.isEmpty())),
-                    measure.name(),
+                    rowMetric.name(),
                     valid.size() + "/" + history.points().size(),
-                    valid.isEmpty() ? Figures.NONE : valid.get(0).value().text(),
+                    valid.isEmpty() ? NumberFormats.NONE : valid.get(0).value().text(),
                     valid.isEmpty()
-                            ? Figures.NONE
+                            ? NumberFormats.NONE
                             : valid.get(valid.size() - 1).value().text(),
-                    brief(history)));
+                    changeSummary(history)));
         }
         final List<String> lines = new ArrayList<>();
-        if (ordered.size() > most) {
-            lines.add((ordered.size() - MOST_LINES) + " more series are not shown; --format csv has all");
+        if (ordered.size() > maxLines) {
+            lines.add((ordered.size() - MAX_LINES) + " more series are not shown; use --format csv for all");
         }
         lines.add(
-                "runs: valid of all; first, last: of the valid ones. Name one row, by --benchmark, --transport or --param,"
-                        + " for its runs.");
+                "runs: valid/total. first, last: the first and last valid run. Select one row with --benchmark, --transport or --param"
+                        + " to list its runs.");
         histories.stream()
-                .flatMap(history -> history.remarks().stream())
-                .collect(Collectors.groupingBy(remark -> remark, TreeMap::new, Collectors.counting()))
-                .forEach((remark, rows) -> lines.add("in " + rows + " of " + histories.size() + " series: " + remark));
+                .flatMap(history -> history.warnings().stream())
+                .collect(Collectors.groupingBy(warning -> warning, TreeMap::new, Collectors.counting()))
+                .forEach(
+                        (warning, rows) -> lines.add("in " + rows + " of " + histories.size() + " series: " + warning));
         return document("history of " + histories.size() + " series", grid, footnotes.lines(), lines);
     }
 
@@ -172,50 +173,54 @@ final class HistoryDocument {
 
     private static String verdict(final History history) {
         final long count =
-                history.points().stream().filter(HistoryPoint::counts).count();
+                history.points().stream().filter(HistoryPoint::isUsable).count();
         return (history.changes().isEmpty()
                         ? "no change"
-                        : Figures.counted(history.changes().size(), "change"))
-                + " found in " + Figures.counted(count, "valid run") + " (E-divisive means; how sure: docs/history.md)";
+                        : NumberFormats.pluralize(history.changes().size(), "change"))
+                + " found in " + NumberFormats.pluralize(count, "valid run")
+                + " (E-divisive means; see docs/history.md)";
     }
 
-    private static String brief(final History history) {
+    private static String changeSummary(final History history) {
         if (history.changes().isEmpty()) {
             return history.isSearched() ? "none" : "not tested";
         }
         final ChangePoint last = history.changes().get(history.changes().size() - 1);
-        return (history.changes().size() == 1 ? "" : history.changes().size() + ", the last ")
-                + word(last, history.measure()) + ' ' + percent(last.ratio()) + " at "
+        return (history.changes().size() == 1 ? "" : history.changes().size() + ", latest: ")
+                + changeLabel(last, history.rowMetric()) + ' ' + percent(last.ratio()) + " at "
                 + history.points().get(last.point()).run()
-                + (last.machineChanges().isEmpty() ? "" : ", with the machine");
+                + (last.machineChanges().isEmpty() ? "" : ", coincides with a host change");
     }
 
-    private static String said(final ChangePoint change, final Measure measure) {
-        return word(change, measure) + ' ' + percent(change.ratio()) + ": " + value(change.before(), measure) + " to "
-                + value(change.after(), measure) + ", p = " + Figures.significant(change.pValue())
+    private static String describe(final ChangePoint change, final RowMetric rowMetric) {
+        return changeLabel(change, rowMetric) + ' ' + percent(change.ratio()) + ": " + value(change.before(), rowMetric)
+                + " to "
+                + value(change.after(), rowMetric) + ", p = " + NumberFormats.significant(change.pValue())
                 + (change.machineChanges().isEmpty()
                         ? ""
-                        : "; the machine changed at about the same time (" + String.join("; ", change.machineChanges())
-                                + "), which may be all there is to it");
+                        : "; the host changed at about the same time (" + String.join("; ", change.machineChanges())
+                                + "), which may explain it");
     }
 
-    /** Which way it went, for who reads the measure. */
-    static String word(final ChangePoint change, final Measure measure) {
-        if (measure.better() == Direction.NEITHER || change.before() == change.after()) {
+    /** Returns BETTER, WORSE or CHANGED, according to the direction of the metric. */
+    static String changeLabel(final ChangePoint change, final RowMetric rowMetric) {
+        if (rowMetric.direction() == MetricDirection.NEITHER || change.before() == change.after()) {
             return "CHANGED";
         }
-        return change.after() < change.before() == (measure.better() == Direction.LESS) ? "BETTER" : "WORSE";
+        return change.after() < change.before() == (rowMetric.direction() == MetricDirection.LOWER)
+                ? "BETTER"
+                : "WORSE";
     }
 
     private static String percent(final double ratio) {
         return Double.isFinite(ratio) ? String.format(Locale.ROOT, "%+.1f %%", (ratio - 1) * 100) : "";
     }
 
-    private static String value(final double value, final Measure measure) {
-        return new MetricValue(measure.metric(), value, Summary.of(value), false).text();
+    private static String value(final double value, final RowMetric rowMetric) {
+        return new MetricValue(rowMetric.metric(), value, Summary.of(value), false).text();
     }
 
-    /** The benchmark, its transport and size, and what else tells it from the other rows. */
+    /** Returns the benchmark, transport, message size and any other parameters that distinguish the row. */
     private static String title(final History history, final Map<String, String> benchmarks, final Set<String> names) {
         final Set<String> shown = new LinkedHashSet<>(List.of("variant", "transport", "messageBytes", "impair"));
         shown.addAll(names);
@@ -234,8 +239,8 @@ final class HistoryDocument {
                         : " on " + history.scenario().network());
     }
 
-    /** Parameters that rows of one benchmark do not agree on. */
-    private static Set<String> differing(final List<History> histories) {
+    /** Returns the parameters whose values differ between rows of the same benchmark. */
+    private static Set<String> varyingParams(final List<History> histories) {
         final Set<String> names = new TreeSet<>();
         histories.forEach(history -> names.addAll(history.row().params().keySet()));
         names.removeIf(name -> histories.stream()
@@ -249,10 +254,10 @@ final class HistoryDocument {
     }
 
     private static String time(final String startedAt) {
-        return shortened(startedAt, SECONDS_LENGTH).replace('T', ' ');
+        return truncate(startedAt, TIMESTAMP_LENGTH).replace('T', ' ');
     }
 
-    private static String shortened(final String text, final int length) {
+    private static String truncate(final String text, final int length) {
         return text.length() <= length ? text : text.substring(0, length);
     }
 }

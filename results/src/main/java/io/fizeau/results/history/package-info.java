@@ -1,4 +1,4 @@
-/** One measure of a row over many runs, and where it changed. */
+/** The history of a metric over many runs, with change-point detection. */
 @NullMarked
 package io.fizeau.results.history;
 

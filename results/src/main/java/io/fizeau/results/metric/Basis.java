@@ -18,7 +18,7 @@ public enum Basis {
 
     /** Returns the basis of a metric or a latency distribution, given its name. */
     public static Basis of(final String name) {
-        return name.startsWith(StallMetrics.CORRECTED) || name.equals(Measures.CORRECTED_P99) ? CORRECTED : RAW;
+        return name.startsWith(StallMetrics.CORRECTED) || name.equals(RowMetrics.CORRECTED_P99) ? CORRECTED : RAW;
     }
 
     /** Returns the name used in tables, charts and exports. */

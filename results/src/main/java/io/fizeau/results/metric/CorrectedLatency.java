@@ -1,6 +1,6 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Aggregation;
@@ -66,11 +66,13 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
     private static Optional<CorrectedLatency> aggregate(
             final Row row, final String point, final Aggregation aggregation) {
         final Metric metric = Metrics.percentile(point).withAggregation(aggregation);
-        final List<ForkResult> forks =
-                row.okForks().stream().filter(OpenLoopMetrics::isRateReached).toList();
-        final Function<ForkMetric, MetricValue> over = ofFork -> MetricValue.of(new Measure(metric, ofFork), forks);
-        final MetricValue low = over.apply(lowerBound(point));
-        final MetricValue high = over.apply(upperBound(row, point));
+        final List<ForkResult> forks = row.successfulForks().stream()
+                .filter(OpenLoopMetrics::isRateReached)
+                .toList();
+        final Function<ForkMetric, MetricValue> aggregator =
+                forkMetric -> MetricValue.of(new RowMetric(metric, forkMetric), forks);
+        final MetricValue low = aggregator.apply(lowerBound(point));
+        final MetricValue high = aggregator.apply(upperBound(row, point));
         if (forks.isEmpty()
                 || low.forks().count() < forks.size()
                 || high.forks().count() < forks.size()) {
@@ -79,8 +81,8 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
         final CorrectedLatency value = of(
                 low.value(),
                 high.value(),
-                over.apply(Percentile.of(row, point)).value(),
-                over.apply(lowerBound("p50")).value());
+                aggregator.apply(Percentile.of(row, point)).value(),
+                aggregator.apply(lowerBound("p50")).value());
         return Optional.of(new CorrectedLatency(value.lowNs, value.highNs, low.isUncertain() || high.isUncertain()));
     }
 
@@ -113,7 +115,7 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
             public boolean isUncertain(final ForkResult fork) {
                 // If the correction removed nothing, the schedule lag is the generator's own.
                 return corrected.isUncertain(fork)
-                        || (OpenLoopMetrics.isSpoiled(fork, point)
+                        || (OpenLoopMetrics.isDistortedByScheduleLag(fork, point)
                                 && raw.applyAsDouble(fork) <= MAX_POINT_RATIO * corrected.applyAsDouble(fork));
             }
 
@@ -127,7 +129,9 @@ public record CorrectedLatency(double lowNs, double highNs, boolean isUncertain)
 
     /** Returns the text of a table cell, such as {@code 14.6 us} or {@code ~20.1 us-2.05 ms}. */
     public String text() {
-        return (isUncertain ? "~" : "") + (isPoint() ? "" : Figures.duration(lowNs) + '-') + Figures.duration(highNs);
+        return (isUncertain ? "~" : "")
+                + (isPoint() ? "" : NumberFormats.duration(lowNs) + '-')
+                + NumberFormats.duration(highNs);
     }
 
     /** Returns whether this is a single value rather than a range. */

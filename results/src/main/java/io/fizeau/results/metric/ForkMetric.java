@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/** The one number that a fork contributes to a statistic over forks; NaN where it has none. */
+/** The value that a fork contributes to a statistic over forks; NaN if the fork has none. */
 @FunctionalInterface
 public interface ForkMetric extends ToDoubleFunction<ForkResult> {
     /**
-     * {@return whether the number is only what was observed: a percentile with too few messages beyond it} Such a fork counts like any
-     * other, because in a closed loop the slow forks are those with few messages.
-     *
-     * @param fork any fork.
+     * Returns whether the value is a percentile with too few samples beyond it. Such a fork is not excluded, because in
+     * a closed loop the slow forks are the ones with few samples.
      */
     default boolean isUncertain(final ForkResult fork) {
         return false;
@@ -28,27 +26,23 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
         return 2 * forks.stream().filter(this::isCensored).count() >= Math.max(1, forks.size());
     }
 
-    /**
-     * {@return the same metric, without a number for some forks}
-     *
-     * @param isCounted false for a fork that shall have none.
-     */
-    default ForkMetric where(final Predicate<ForkResult> isCounted) {
-        final ForkMetric all = this;
+    /** Returns a view of this metric that yields NaN for forks that do not match the filter. */
+    default ForkMetric where(final Predicate<ForkResult> filter) {
+        final ForkMetric delegate = this;
         return new ForkMetric() {
             @Override
             public double applyAsDouble(final ForkResult fork) {
-                return isCounted.test(fork) ? all.applyAsDouble(fork) : Double.NaN;
+                return filter.test(fork) ? delegate.applyAsDouble(fork) : Double.NaN;
             }
 
             @Override
             public boolean isUncertain(final ForkResult fork) {
-                return isCounted.test(fork) && all.isUncertain(fork);
+                return filter.test(fork) && delegate.isUncertain(fork);
             }
 
             @Override
             public boolean isCensored(final ForkResult fork) {
-                return isCounted.test(fork) && all.isCensored(fork);
+                return filter.test(fork) && delegate.isCensored(fork);
             }
         };
     }

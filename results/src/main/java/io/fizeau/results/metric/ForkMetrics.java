@@ -12,49 +12,49 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The one number a fork contributes to a metric. The fork is the sample: iterations within a fork are not independent of each
- * other, so they are merged or condensed before anything is compared. NaN where a fork has no such number. Stateless.
+ * Reduces a fork to one value per metric. The fork is the statistical unit: its iterations are not independent, so they
+ * are merged or aggregated before any comparison. Methods return NaN if the fork has no value. Stateless.
  */
 public final class ForkMetrics {
-    /** Allocated by the client's threads while messages were under way, in bytes per message. */
+    /** The allocation of the client threads while messages were in flight, in bytes per message. */
     public static final String CLIENT_ALLOCATION = "client:alloc.norm";
-    /** The same for rows without it: of the whole JVM, by JMH's {@code -prof gc}, in bytes per operation. */
+    /**
+     * The allocation of the whole JVM from JMH's {@code -prof gc}, in bytes per operation. The fallback for
+     * {@link #CLIENT_ALLOCATION}.
+     */
     public static final String JVM_ALLOCATION = "gc.alloc.rate.norm";
-    /** Allocated at the server, as it reports itself, in bytes per operation. */
+    /** The allocation reported by the server, in bytes per operation. */
     public static final String SERVER_ALLOCATION = "server:alloc.norm";
 
-    /** Messages that were accepted and never arrived, a count per iteration. */
+    /** The number of messages per iteration that were accepted but never arrived. */
     public static final String LOST = "lost";
 
-    private static final String SAMPLE_TIME = "sample";
+    private static final String SAMPLE_TIME_MODE = "sample";
 
     private ForkMetrics() {}
 
     /**
-     * A percentile of all samples of the fork (SampleTime), in nanoseconds: {@link Samples#percentile} of its merged
-     * iterations. Above the median it is NaN unless at least ten samples lie beyond it.
+     * Returns a percentile of the fork's merged SampleTime samples, in nanoseconds.
      *
-     * @param fork of a SampleTime benchmark.
      * @param percent for example 99.
-     * @return NaN in another mode, or when the samples do not carry this percentile.
+     * @return NaN in another mode, or for a percentile above the median with fewer than ten samples beyond it.
      */
     public static double percentileNs(final ForkResult fork, final double percent) {
         final Samples samples = fork.samples();
-        // The last term forgives the rounding of 100 - percent.
-        if (percent > 50 && samples.count() * (100 - percent) / 100 < Percentile.MIN_BEYOND - 1e-6) {
+        // The epsilon absorbs the rounding error of 100 - percent.
+        if (percent > 50 && samples.count() * (100 - percent) / 100 < Percentile.MIN_TAIL_SAMPLES - 1e-6) {
             return Double.NaN;
         }
         return samples.percentile(percent) * nsPerUnit(fork);
     }
 
     /**
-     * The same for any point of the distribution.
+     * Returns a percentile or the max of a closed-loop fork, in nanoseconds.
      *
-     * @param fork of a closed loop.
      * @param point {@code p50} to {@code p99.99}, or {@code max}.
-     * @return nanoseconds; NaN where the samples do not carry it.
+     * @return NaN if there are too few samples.
      */
-    public static double closedNs(final ForkResult fork, final String point) {
+    public static double closedLoopPercentileNs(final ForkResult fork, final String point) {
         if (!Double.isNaN(merged(fork, "service:max"))) {
             return merged(fork, "service:" + point);
         }
@@ -64,23 +64,22 @@ public final class ForkMetrics {
     }
 
     /**
-     * Time per operation in nanoseconds: the median over the fork's iterations; in SampleTime the median of its samples.
+     * Returns the time per operation in nanoseconds: the median of the iterations, or of the samples in SampleTime
+     * mode.
      *
-     * @param fork of a benchmark that measures time.
-     * @return NaN if it measures something else, and in SampleTime without a histogram, where only the means are known.
+     * @return NaN if the score is not a time, or in SampleTime mode without a histogram.
      */
     public static double timeNs(final ForkResult fork) {
         final boolean isSampled = fork.result()
-                .filter(result -> result.mode().equals(SAMPLE_TIME))
+                .filter(result -> result.mode().equals(SAMPLE_TIME_MODE))
                 .isPresent();
         return isSampled ? percentileNs(fork, 50) : score(fork) * nsPerUnit(fork);
     }
 
     /**
-     * The mean of the samples (SampleTime) where JMH kept no histogram of them: the median over the means of the iterations.
+     * Returns the median of the iteration means of a SampleTime fork without a histogram, in nanoseconds.
      *
-     * @param fork of a SampleTime benchmark.
-     * @return nanoseconds; NaN where there is a histogram, which tells more.
+     * @return NaN if the fork has a histogram.
      */
     public static double sampledMeanNs(final ForkResult fork) {
         final boolean hasHistogram =
@@ -88,22 +87,16 @@ public final class ForkMetrics {
         return hasHistogram ? Double.NaN : score(fork) * nsPerUnit(fork);
     }
 
-    /**
-     * Operations per second: the median over the fork's iterations.
-     *
-     * @param fork of a Throughput benchmark.
-     * @return NaN if it measures something else.
-     */
+    /** Returns the throughput in operations per second, or NaN if the score is not a rate. */
     public static double perSecond(final ForkResult fork) {
         return score(fork) * opsPerSecond(unit(fork));
     }
 
     /**
-     * The primary metric in JMH's own unit: the median over the fork's iterations. For a time-sliced fork it is the
-     * quotient of the totals, because a median of slices would hide rare pauses.
+     * Returns the primary score in JMH's unit: the median of the iterations. For a time-sliced fork it is the quotient
+     * of the totals, because a median of slices would hide rare pauses.
      *
-     * @param fork of any benchmark.
-     * @return NaN if it failed.
+     * @return NaN if the fork failed.
      */
     public static double score(final ForkResult fork) {
         final double[] durationsNs = Slices.values(fork, Slices.DURATION);
@@ -121,25 +114,17 @@ public final class ForkMetrics {
         return isRate ? operations / totalNs : totalNs / operations;
     }
 
-    /**
-     * A secondary metric in its own unit: the median over the fork's iterations.
-     *
-     * @param fork of any benchmark.
-     * @param label of the metric.
-     * @return NaN where the fork has none.
-     */
+    /** Returns the median of a secondary result over the iterations, in its own unit, or NaN if the fork has none. */
     public static double secondary(final ForkResult fork, final String label) {
         return fork.secondary(label).map(ForkData::median).orElse(Double.NaN);
     }
 
-    /**
-     * {@return what the client allocated for a message, in bytes} NaN where the fork does not say it.
-     *
-     * @param fork of any benchmark.
-     */
+    /** Returns the client's allocation in bytes per message, or NaN if unknown. */
     public static double clientAllocation(final ForkResult fork) {
-        final double byThreads = secondary(fork, CLIENT_ALLOCATION);
-        return Double.isNaN(byThreads) && !hasLoadGenerator(fork) ? secondary(fork, JVM_ALLOCATION) : byThreads;
+        final double clientThreadBytes = secondary(fork, CLIENT_ALLOCATION);
+        return Double.isNaN(clientThreadBytes) && !hasLoadGenerator(fork)
+                ? secondary(fork, JVM_ALLOCATION)
+                : clientThreadBytes;
     }
 
     /** Returns whether the fork ran a load generator, whose histograms and reports then dominate {@link #JVM_ALLOCATION}. */
@@ -149,12 +134,10 @@ public final class ForkMetrics {
     }
 
     /**
-     * A secondary metric that was merged over the fork's iterations by whoever wrote it: a percentile of all messages. JMH's score
-     * where the file holds just this fork, else the median over its iterations.
+     * Returns a secondary result that its producer has already merged over the iterations, such as a percentile of all
+     * messages. This is JMH's score if the file holds only this fork, otherwise the median of the iterations.
      *
-     * @param fork of any benchmark.
-     * @param label of the metric.
-     * @return NaN where the fork has none.
+     * @return NaN if the fork has none.
      */
     public static double merged(final ForkResult fork, final String label) {
         return fork.result()
@@ -163,12 +146,7 @@ public final class ForkMetrics {
                 .orElse(Double.NaN);
     }
 
-    /**
-     * {@return the sum of a secondary metric over the fork's iterations, 0 where the fork has none}
-     *
-     * @param fork of any benchmark.
-     * @param label of a metric that counts.
-     */
+    /** Returns the sum of a counter over the fork's iterations, or 0 if the fork has none. */
     public static double count(final ForkResult fork, final String label) {
         return fork.secondary(label).stream()
                 .flatMap(data -> data.iterations().stream())
@@ -177,23 +155,13 @@ public final class ForkMetrics {
                 .sum();
     }
 
-    /**
-     * {@return its middle and range over the forks that did not fail}
-     *
-     * @param row whose forks are asked.
-     * @param metric the number of one fork.
-     */
-    public static Summary over(final Row row, final ForkMetric metric) {
-        return over(row.okForks(), metric);
+    /** Returns the median and range of a metric over the successful forks of a row. */
+    public static Summary summarize(final Row row, final ForkMetric metric) {
+        return summarize(row.successfulForks(), metric);
     }
 
-    /**
-     * {@return its middle and range over some forks}
-     *
-     * @param forks that did not fail.
-     * @param metric the number of one fork.
-     */
-    public static Summary over(final List<ForkResult> forks, final ForkMetric metric) {
+    /** Returns the median and range of a metric over the given successful forks. */
+    public static Summary summarize(final List<ForkResult> forks, final ForkMetric metric) {
         final boolean[] isUncertain = new boolean[forks.size()];
         for (int i = 0; i < isUncertain.length; i++) {
             isUncertain[i] = metric.isUncertain(forks.get(i));
@@ -202,10 +170,9 @@ public final class ForkMetrics {
     }
 
     /**
-     * {@return the values of two rows in the rounds in which both have one: first those of the one row, then those of the other}
+     * Pairs the values of two rows by round, omitting rounds in which either has no value.
      *
-     * @param firstMetric of the one row.
-     * @param secondMetric of the other.
+     * @return two arrays of equal length: the values of the first row and those of the second.
      */
     public static double[][] byRound(
             final Row first, final ForkMetric firstMetric, final Row second, final ForkMetric secondMetric) {
@@ -221,7 +188,7 @@ public final class ForkMetrics {
 
     private static Map<Integer, Double> byRound(final Row row, final ForkMetric metric) {
         final Map<Integer, Double> values = new TreeMap<>();
-        for (final ForkResult fork : row.okForks()) {
+        for (final ForkResult fork : row.successfulForks()) {
             final double value = metric.applyAsDouble(fork);
             if (!Double.isNaN(value)) {
                 values.putIfAbsent(fork.entry().round(), value);
@@ -231,9 +198,8 @@ public final class ForkMetrics {
     }
 
     /**
-     * {@return how many nanoseconds an operation takes whose time is 1 in the fork's own unit; NaN if that is no time}
-     *
-     * @param fork of any benchmark.
+     * Returns the factor that converts the fork's score to nanoseconds per operation, or NaN if the score is not a
+     * time.
      */
     public static double nsPerUnit(final ForkResult fork) {
         return nsPerOp(unit(fork));
@@ -243,17 +209,23 @@ public final class ForkMetrics {
         return fork.result().map(r -> r.primary().unit()).orElse("");
     }
 
-    /** What a score in this unit, such as {@code us/op}, is multiplied by to be nanoseconds per operation; NaN if it is no time. */
+    /**
+     * Returns the factor that converts a unit such as {@code us/op} to nanoseconds per operation, or NaN if it is not a
+     * time.
+     */
     static double nsPerOp(final String unit) {
-        return unit.endsWith("/op") ? ns(unit.substring(0, unit.length() - "/op".length())) : Double.NaN;
+        return unit.endsWith("/op") ? timeUnitNs(unit.substring(0, unit.length() - "/op".length())) : Double.NaN;
     }
 
-    /** What a score in this unit, such as {@code ops/ms}, is multiplied by to be operations per second; NaN if it is no rate. */
+    /**
+     * Returns the factor that converts a unit such as {@code ops/ms} to operations per second, or NaN if it is not a
+     * rate.
+     */
     static double opsPerSecond(final String unit) {
-        return unit.startsWith("ops/") ? 1e9 / ns(unit.substring("ops/".length())) : Double.NaN;
+        return unit.startsWith("ops/") ? 1e9 / timeUnitNs(unit.substring("ops/".length())) : Double.NaN;
     }
 
-    private static double ns(final String timeUnit) {
+    private static double timeUnitNs(final String timeUnit) {
         return switch (timeUnit) {
             case "ns" -> 1;
             case "us" -> 1e3;

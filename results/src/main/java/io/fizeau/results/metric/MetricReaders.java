@@ -14,7 +14,7 @@ public final class MetricReaders {
 
     private static final double NS_PER_MS = 1e6;
     private static final double BYTES_PER_MB = 1e6;
-    private static final String MODEL_PREFIX = "theory:";
+    private static final String MODEL_PREFIX = "model:";
     private static final String DELAY_PREFIX = "extra.";
 
     private MetricReaders() {}
@@ -25,12 +25,12 @@ public final class MetricReaders {
             return Percentile.of(row, id);
         }
         return switch (id) {
-            case Measures.CORRECTED_P99 ->
+            case RowMetrics.CORRECTED_P99 ->
                 CorrectedLatency.comparable(row, "p99").orElse(fork -> Double.NaN);
             case "mean" -> ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
             case "time" -> ForkMetrics::timeNs;
-            case "rate" -> ForkMetrics::perSecond;
+            case "throughput" -> ForkMetrics::perSecond;
             case SCORE -> ForkMetrics::score;
             case "bandwidth" -> fork -> ForkMetrics.perSecond(fork) * row.key().number("messageBytes") / BYTES_PER_MB;
             case "batchBytes" -> MetricReaders::batchBytes;
@@ -70,7 +70,7 @@ public final class MetricReaders {
         return Stream.of(
                         List.of("goodput:retransmissions"),
                         List.of("tcp:RetransSegs"),
-                        List.of("datagrams.client:resent", "datagrams.server:resent"),
+                        List.of("datagrams.client:retransmitted", "datagrams.server:retransmitted"),
                         List.of("aeron.client:retransmits", "aeron.server:retransmits"))
                 .filter(labels -> fork.secondary(labels.get(0)).isPresent())
                 .findFirst()
@@ -93,7 +93,7 @@ public final class MetricReaders {
             default -> Stream.of();
         };
         return Stream.concat(Stream.of("sack", "nak", "rto", "tail").map(DELAY_PREFIX::concat), goodputModels)
-                .filter(model -> row.okForks().stream()
+                .filter(model -> row.successfulForks().stream()
                         .anyMatch(fork -> fork.secondary(MODEL_PREFIX + model).isPresent()))
                 .findFirst()
                 .orElse("");
@@ -107,8 +107,9 @@ public final class MetricReaders {
 
     private static ForkMetric modelRatio(final Row row) {
         final ForkMetric predicted = modelValue(row);
-        final ForkMetric measured =
-                model(row).startsWith(DELAY_PREFIX) ? new Percentile("hit.estimated", "p50") : of(row, Metrics.GOODPUT);
+        final ForkMetric measured = model(row).startsWith(DELAY_PREFIX)
+                ? new Percentile("affected.estimated", "p50")
+                : of(row, Metrics.GOODPUT);
         return fork -> measured.applyAsDouble(fork) / predicted.applyAsDouble(fork);
     }
 }

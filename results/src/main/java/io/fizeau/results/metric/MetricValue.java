@@ -1,6 +1,6 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.stats.RatioEstimate;
@@ -22,21 +22,24 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
 
     /** Returns the value that tables report for a row. */
     public static MetricValue of(final Row row, final Metric metric) {
-        return of(Measures.reported(row, metric), row.okForks());
+        return of(RowMetrics.reported(row, metric), row.successfulForks());
     }
 
     /** Aggregates as the metric declares. The median replaces a geometric mean if a value is not positive. */
-    public static MetricValue of(final Measure measure, final List<ForkResult> forks) {
-        final Summary summary = ForkMetrics.over(forks, measure.ofFork());
-        final double[] values =
-                forks.stream().mapToDouble(measure::of).filter(Double::isFinite).toArray();
-        final double value = switch (measure.metric().aggregation()) {
+    public static MetricValue of(final RowMetric rowMetric, final List<ForkResult> forks) {
+        final Summary summary = ForkMetrics.summarize(forks, rowMetric.forkMetric());
+        final double[] values = forks.stream()
+                .mapToDouble(rowMetric::of)
+                .filter(Double::isFinite)
+                .toArray();
+        final double value = switch (rowMetric.metric().aggregation()) {
             case GEOMETRIC_MEAN -> summary.min() > 0 ? RatioEstimate.geometricMean(values) : summary.median();
             case MEDIAN -> summary.median();
             case MAX -> summary.max();
             case SUM -> summary.isPresent() ? Arrays.stream(values).sum() : Double.NaN;
         };
-        return new MetricValue(measure.metric(), value, summary, forks.stream().anyMatch(measure.ofFork()::isCensored));
+        return new MetricValue(
+                rowMetric.metric(), value, summary, forks.stream().anyMatch(rowMetric.forkMetric()::isCensored));
     }
 
     /** Returns a copy whose value is the given geometric mean. */
@@ -57,31 +60,33 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
     /** Returns the value with its unit, after {@code >=} for a lower bound or {@code ~} if it is uncertain. */
     public String text() {
         if (!isPresent()) {
-            return Figures.NONE;
+            return NumberFormats.NONE;
         }
         final String prefix = isLowerBound ? ">=" : isUncertain() ? "~" : "";
         return prefix
                 + switch (metric.unit()) {
-                    case "ns", "ns/op" -> Figures.duration(value);
-                    case "ms" -> Figures.duration(value * NS_PER_MS);
-                    case "1/s" -> Figures.count(value) + "/s";
+                    case "ns", "ns/op" -> NumberFormats.duration(value);
+                    case "ms" -> NumberFormats.duration(value * NS_PER_MS);
+                    case "1/s" -> NumberFormats.count(value) + "/s";
                     case "#" ->
-                        value == Math.rint(value) && value < 100 ? "" + Math.round(value) : Figures.count(value);
-                    case "share" -> Figures.percent(value);
+                        value == Math.rint(value) && value < 100 ? "" + Math.round(value) : NumberFormats.count(value);
+                    case "fraction" -> NumberFormats.percent(value);
                     case "B" -> Math.round(value) + " B";
                     // A comparison counts less than one byte as one.
                     case "B/op" ->
                         (value == 1 && forks.max() < 1
                                         ? "<1"
-                                        : value < 1 ? Figures.bytesPerOp(value) : Figures.significant(value))
+                                        : value < 1
+                                                ? NumberFormats.bytesPerOp(value)
+                                                : NumberFormats.significant(value))
                                 + " B";
-                    case "B/connection" -> Figures.count(value) + " B";
-                    case "B/B", "ratio", "" -> Figures.significant(value);
-                    default -> Figures.significant(value) + ' ' + metric.unit();
+                    case "B/connection" -> NumberFormats.count(value) + " B";
+                    case "B/B", "ratio", "" -> NumberFormats.significant(value);
+                    default -> NumberFormats.significant(value) + ' ' + metric.unit();
                 };
     }
 
-    /** Returns the lowest and the highest fork, or an empty string for fewer than two forks. */
+    /** Returns the min and max over the forks, or an empty string for fewer than two forks. */
     public String rangeText() {
         if (forks.count() < 2) {
             return "";
@@ -89,14 +94,14 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         return switch (metric.unit()) {
             case "ns", "ns/op" -> durationRange(1);
             case "ms" -> durationRange(NS_PER_MS);
-            case "1/s" -> Figures.countRange(forks);
-            default -> Figures.significant(forks.min()) + '-' + Figures.significant(forks.max());
+            case "1/s" -> NumberFormats.countRange(forks);
+            default -> NumberFormats.significant(forks.min()) + '-' + NumberFormats.significant(forks.max());
         };
     }
 
     /** Uses the unit in which the value is printed. */
     private String durationRange(final double nsPerUnit) {
-        return Figures.durationRange(
+        return NumberFormats.durationRange(
                 new Summary(forks.count(), value * nsPerUnit, forks.min() * nsPerUnit, forks.max() * nsPerUnit));
     }
 }

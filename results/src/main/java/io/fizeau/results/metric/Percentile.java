@@ -10,15 +10,15 @@ import io.fizeau.results.run.Slices;
  * beyond it. A raw response time is also uncertain if schedule lag is a significant part of it, and so is
  * every percentile beyond p99 of a time-sliced fork.
  *
- * @param latency such as {@code response}; {@link #CLOSED} for the round trips of a closed loop.
+ * @param latency such as {@code response}; {@link #CLOSED_LOOP} for the round trips of a closed loop.
  * @param point {@code p50} to {@code p99.99}, or {@code max}.
  */
 public record Percentile(String latency, String point) implements ForkMetric {
     /** The round trips that the benchmark recorded itself, or else JMH's samples. */
-    public static final String CLOSED = "";
+    public static final String CLOSED_LOOP = "";
 
-    /** The number of messages that must lie beyond a certain percentile. */
-    static final int MIN_BEYOND = 10;
+    /** The min number of samples beyond a percentile for it not to be uncertain. */
+    static final int MIN_TAIL_SAMPLES = 10;
 
     /** The delays at the ends of each slice affect more than 0.1% of the messages. */
     private static final double MAX_SLICED_PERCENT = 99;
@@ -27,15 +27,15 @@ public record Percentile(String latency, String point) implements ForkMetric {
     private static final String RECORDED = "service";
     private static final String MAX = "max";
 
-    /** {@return a point of what a row is about: its response times if it is an open loop, else its round trips} */
+    /** Returns a percentile of the row's primary latency: the response time for an open loop, otherwise the RTT. */
     public static Percentile of(final Row row, final String point) {
-        return new Percentile(OpenLoopMetrics.isOpenLoop(row) ? RESPONSE : CLOSED, point);
+        return new Percentile(OpenLoopMetrics.isOpenLoop(row) ? RESPONSE : CLOSED_LOOP, point);
     }
 
     @Override
     public double applyAsDouble(final ForkResult fork) {
         if (point.equals("p50")
-                && (latency.equals(CLOSED) || latency.equals(RESPONSE))
+                && (latency.equals(CLOSED_LOOP) || latency.equals(RESPONSE))
                 && fork.slicedMedianNs() > 0
                 && OpenLoopMetrics.missing(fork) == 0) {
             return fork.slicedMedianNs();
@@ -51,13 +51,13 @@ public record Percentile(String latency, String point) implements ForkMetric {
         }
         return Double.isNaN(certainNs(fork))
                 ? !Double.isNaN(observedNs(fork))
-                : latency.equals(RESPONSE) && OpenLoopMetrics.isSpoiled(fork, point);
+                : latency.equals(RESPONSE) && OpenLoopMetrics.isDistortedByScheduleLag(fork, point);
     }
 
     @Override
     public boolean isCensored(final ForkResult fork) {
         return (latency.equals(RESPONSE) || Basis.of(latency) == Basis.CORRECTED)
-                && OpenLoopMetrics.isBound(fork, point);
+                && OpenLoopMetrics.isCensored(fork, point);
     }
 
     private double percent() {
@@ -65,14 +65,14 @@ public record Percentile(String latency, String point) implements ForkMetric {
     }
 
     private double certainNs(final ForkResult fork) {
-        return latency.equals(CLOSED)
-                ? ForkMetrics.closedNs(fork, point)
+        return latency.equals(CLOSED_LOOP)
+                ? ForkMetrics.closedLoopPercentileNs(fork, point)
                 : ForkMetrics.merged(fork, latency + ':' + point);
     }
 
     private double observedNs(final ForkResult fork) {
         final double percent = percent();
-        final String recorded = latency.equals(CLOSED) ? RECORDED : latency;
+        final String recorded = latency.equals(CLOSED_LOOP) ? RECORDED : latency;
         final double maxNs = ForkMetrics.merged(fork, recorded + ':' + MAX);
         if (!Double.isNaN(maxNs)) {
             final Samples all = fork.latencies().of(recorded);

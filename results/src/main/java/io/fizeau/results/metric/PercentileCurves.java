@@ -1,7 +1,7 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.HistogramLog;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunFile;
@@ -17,55 +17,55 @@ import java.util.stream.DoubleStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Reads percentile curves: out of the histogram logs of a run folder ({@code histograms/NNN-LATENCY.hlog}, NNN the index of the
- * fork), which hold every message, or else out of the samples that JMH kept. A fork without either has no curve. Stateless.
+ * Reads percentile curves from the histogram logs of a run folder, which record every message, or else from JMH's
+ * samples. The logs are named {@code histograms/NNN-LATENCY.hlog}, where NNN is the fork index. A fork with neither has
+ * no curve. Stateless.
  */
 public final class PercentileCurves {
-    /** The latency that stands in JMH's samples: the time of an operation. */
+    /** The name of the latency that JMH samples: the time per operation. */
     public static final String SAMPLED = "sample";
 
-    /** The percentiles at which every curve is read; the largest value, 100, comes after them. */
-    public static final List<Double> GRID = DoubleStream.of(
+    /** The percentiles of every curve, excluding the max. */
+    public static final List<Double> PERCENTILES = DoubleStream.of(
                     0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999, 99.9995,
                     99.9999, 99.99995, 99.99999)
             .boxed()
             .toList();
 
-    private static final double ALL = 100;
-    /** 100 - 99.9 is a hair above 0.1. */
-    private static final double ROUNDING = 1e-6;
+    private static final double MAX_PERCENTILE = 100;
+    /** Absorbs rounding errors: 100 - 99.9 is slightly above 0.1. */
+    private static final double EPSILON = 1e-6;
 
-    private static final List<String> ORDER = List.of("response", "service", "lateness", "send", "flight");
+    private static final List<String> LATENCY_ORDER = List.of("response", "service", "scheduleLag", "send", "flight");
     private static final Comparator<String> BY_RANK =
             Comparator.comparingInt(PercentileCurves::rank).thenComparing(Comparator.naturalOrder());
 
     private PercentileCurves() {}
 
     /**
-     * {@return the curves of a row, and a line for each log that cannot be read}
+     * Returns the curves of a row, and an error message for each unreadable log.
      *
-     * <p>Every curve has every percentile, so that at each of them all forks count; {@link Point#isUncertain} says which rest on too few
-     * messages. A value is exact within the three digits that the recorder keeps. A folder without a manifest has only JMH's samples.
+     * <p>Every curve has every percentile, so that all forks contribute to each; {@link CurvePoint#isUncertain} marks those
+     * with too few samples. Values are accurate to the recorder's three significant digits. A run without a manifest
+     * has only JMH's samples.
      *
-     * @param run the run.
-     * @param row one of its rows.
-     * @param latencies which latencies are wanted; the logs of others are not opened.
+     * @param latencyFilter selects the latencies; other logs are not opened.
      */
-    public static RowCurves read(final Run run, final Row row, final Predicate<String> latencies) {
+    public static RowCurves read(final Run run, final Row row, final Predicate<String> latencyFilter) {
         final List<ForkCurve> curves = new ArrayList<>();
         final List<String> problems = new ArrayList<>();
-        for (final ForkResult fork : row.okForks()) {
-            final Map<String, RunFile> own = new TreeMap<>(BY_RANK);
+        for (final ForkResult fork : row.successfulForks()) {
+            final Map<String, RunFile> logs = new TreeMap<>(BY_RANK);
             if (run.hasManifest()) {
-                own.putAll(fork.latencies().logs());
-                own.keySet().removeIf(StallMetrics::isObsolete);
+                logs.putAll(fork.latencies().logs());
+                logs.keySet().removeIf(StallMetrics::isObsolete);
             }
-            if (own.isEmpty() && latencies.test(SAMPLED)) {
-                sampled(fork, curves);
+            if (logs.isEmpty() && latencyFilter.test(SAMPLED)) {
+                addSampledCurve(fork, curves);
             }
-            own.forEach((latency, file) -> {
-                if (latencies.test(latency)) {
-                    logged(fork, latency, file, curves, problems);
+            logs.forEach((latency, file) -> {
+                if (latencyFilter.test(latency)) {
+                    addLoggedCurve(fork, latency, file, curves, problems);
                 }
             });
         }
@@ -73,11 +73,11 @@ public final class PercentileCurves {
     }
 
     private static int rank(final String latency) {
-        final int rank = ORDER.indexOf(latency);
-        return rank < 0 ? ORDER.size() : rank;
+        final int rank = LATENCY_ORDER.indexOf(latency);
+        return rank < 0 ? LATENCY_ORDER.size() : rank;
     }
 
-    private static void logged(
+    private static void addLoggedCurve(
             final ForkResult fork,
             final String latency,
             final RunFile file,
@@ -94,12 +94,12 @@ public final class PercentileCurves {
                                 percentile == 0 ? histogram.getMinValue() : histogram.getValueAtPercentile(percentile),
                         (double) histogram.getMaxValue()));
             }
-        } catch (final HistogramLog.BrokenLogException e) {
+        } catch (final CorruptLogException e) {
             problems.add(file.name() + ": " + e.getMessage());
         }
     }
 
-    private static void sampled(final ForkResult fork, final List<ForkCurve> curves) {
+    private static void addSampledCurve(final ForkResult fork, final List<ForkCurve> curves) {
         final Samples samples = fork.samples();
         final double nsPerUnit = ForkMetrics.nsPerUnit(fork);
         if (samples.count() > 0 && !Double.isNaN(nsPerUnit)) {
@@ -108,7 +108,7 @@ public final class PercentileCurves {
                     SAMPLED,
                     samples.count(),
                     percentile -> samples.percentile(percentile) * nsPerUnit,
-                    ForkMetrics.closedNs(fork, "max")));
+                    ForkMetrics.closedLoopPercentileNs(fork, "max")));
         }
     }
 
@@ -118,50 +118,18 @@ public final class PercentileCurves {
             final long count,
             final DoubleUnaryOperator percentileNs,
             final double maxNs) {
-        final List<Point> points = new ArrayList<>();
-        for (final double percentile : GRID) {
-            points.add(new Point(percentile, percentileNs.applyAsDouble(percentile), beyond(count, percentile)));
+        final List<CurvePoint> points = new ArrayList<>();
+        for (final double percentile : PERCENTILES) {
+            points.add(
+                    new CurvePoint(percentile, percentileNs.applyAsDouble(percentile), tailCount(count, percentile)));
         }
-        points.add(new Point(ALL, maxNs, 0));
+        points.add(new CurvePoint(MAX_PERCENTILE, maxNs, 0));
         return new ForkCurve(fork, latency, count, points);
     }
 
-    /** The rank of a percentile is the nearest, as everywhere here. */
-    private static long beyond(final long count, final double percentile) {
-        final long rank = (long) Math.ceil(percentile / ALL * count - ROUNDING);
+    /** Returns the number of samples ranked above a percentile, using the nearest-rank method. */
+    private static long tailCount(final long count, final double percentile) {
+        final long rank = (long) Math.ceil(percentile / MAX_PERCENTILE * count - EPSILON);
         return count - Math.max(1, rank);
     }
-
-    /**
-     * How one latency of one fork is distributed.
-     *
-     * @param fork that measured it.
-     * @param latency which one: {@code response}, {@code service}, {@code lateness}, {@code send}, {@code flight},
-     *     {@code hit.known}, {@code hit.estimated}; {@link PercentileCurves#SAMPLED} where JMH's samples are all there is.
-     * @param count how many messages it is made of.
-     * @param points by ascending percentile: those of {@link PercentileCurves#GRID}, and the largest.
-     */
-    public record ForkCurve(ForkResult fork, String latency, long count, List<Point> points) {}
-
-    /**
-     * One point of a percentile curve.
-     *
-     * @param percentile from 0 (the smallest) to 100 (the largest), in percent.
-     * @param valueNs the latency that so many percent of the messages do not exceed, in nanoseconds.
-     * @param beyond how many messages are ranked above it: what the point rests on. 0 for the largest, which is one message.
-     */
-    public record Point(double percentile, double valueNs, long beyond) {
-        /** {@return whether it is only what was observed: fewer than ten messages lie beyond a percentile above the median} */
-        public boolean isUncertain() {
-            return percentile > 50 && percentile < 100 && beyond < Percentile.MIN_BEYOND;
-        }
-    }
-
-    /**
-     * The curves of a row, and what could not be read of them.
-     *
-     * @param curves fork by fork in the order run, of each fork the latency that the row is about first.
-     * @param problems one line for each log that was left out, naming the file within the run folder and what is wrong with it.
-     */
-    public record RowCurves(List<ForkCurve> curves, List<String> problems) {}
 }

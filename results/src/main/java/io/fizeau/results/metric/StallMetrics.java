@@ -20,7 +20,7 @@ public final class StallMetrics {
     public static final String EXCLUDED = "stalls:excluded";
 
     /** The fraction of the run time during which other threads of the client or the server used a CPU. */
-    public static final String OWN = "stalls:own";
+    public static final String OWN_THREADS = "stalls:own";
 
     /** The number of stalls that began while a message was in flight. */
     public static final String IN_FLIGHT = "stalls:inFlight";
@@ -34,8 +34,8 @@ public final class StallMetrics {
     /** The shortest stall that is detected, in nanoseconds. */
     public static final long THRESHOLD_NS = 50_000;
 
-    private static final String LEGACY_FRACTION = "undisturbed:stalled";
-    private static final String LEGACY_MAX = "undisturbed:longest";
+    private static final String LEGACY_FRACTION = "legacyCorrection:stalled";
+    private static final String LEGACY_MAX = "legacyCorrection:longest";
 
     private StallMetrics() {}
 
@@ -54,12 +54,12 @@ public final class StallMetrics {
         return fork.secondary(WarmUpMetrics.JIT).isEmpty()
                 && (fork.secondary("balancing:mean").isPresent()
                         || fork.secondary("failover:gap").isPresent()
-                        || (fork.secondary("hit.estimated:max").isPresent()
+                        || (fork.secondary("affected.estimated:max").isPresent()
                                 && fork.secondary(LEGACY_FRACTION).isPresent()));
     }
 
     /** Returns whether a label belongs to the Kaplan-Meier estimates of earlier versions, which are ignored. */
     static boolean isObsolete(final String label) {
-        return label.startsWith("undisturbed") || label.equals("censored");
+        return label.startsWith("legacyCorrection") || label.equals("censored");
     }
 }

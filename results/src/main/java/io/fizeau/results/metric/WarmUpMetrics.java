@@ -1,6 +1,6 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class WarmUpMetrics {
 
     /** Returns how many forks were measured before they had settled. Forks without these metrics do not count. */
     public static long unsettledForks(final Row row) {
-        return row.okForks().stream().filter(WarmUpMetrics::isUnsettled).count();
+        return row.successfulForks().stream().filter(WarmUpMetrics::isUnsettled).count();
     }
 
     /** Returns the warning for a group of successful forks, or empty if all had settled. */
@@ -31,8 +31,8 @@ public final class WarmUpMetrics {
         final long unsettled = forks.stream().filter(WarmUpMetrics::isUnsettled).count();
         return unsettled == 0
                 ? Optional.empty()
-                : Optional.of(
-                        "warm-up had not settled in " + unsettled + " of " + Figures.counted(forks.size(), "fork"));
+                : Optional.of("warm-up had not settled in " + unsettled + " of "
+                        + NumberFormats.pluralize(forks.size(), "fork"));
     }
 
     private static boolean isUnsettled(final ForkResult fork) {

@@ -1,4 +1,4 @@
-/** The numbers that a fork, a row and a run contribute: what each is called, its unit, and which direction is better. */
+/** The metrics of forks, rows and runs: their names, units, directions and values. */
 @NullMarked
 package io.fizeau.results.metric;
 

@@ -1,11 +1,9 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.compare.ComparisonSide;
+import io.fizeau.results.compare.ManifestDifference;
 import io.fizeau.results.compare.RunComparison;
-import io.fizeau.results.compare.RunComparison.ManifestDifference;
-import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.report.Chart.Line;
-import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -17,24 +15,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The page about two sides: the verdicts, the curves of both over each other, and what their manifests say and differ in. Stateless.
+ * The HTML report of a comparison: verdicts, overlaid percentile curves, and both manifests with their differences.
+ * Stateless.
  */
 public final class ComparisonReport {
     private ComparisonReport() {}
 
     /**
-     * {@return the page and what it lacks}
+     * Builds the report.
      *
-     * @param comparison two sides.
-     * @param generator what writes the page, with its version.
+     * @param generator the name and version of the generating program.
      */
-    public static Report of(final RunComparison comparison, final String generator) {
+    public static HtmlReport of(final RunComparison comparison, final String generator) {
         final PageBuilder page = new PageBuilder();
         final Document document = comparison.document(false);
         page.section("verdicts", "Verdicts");
-        document.facts().stream()
-                .filter(fact -> fact.name().equals(RunTable.SUMMARY))
-                .forEach(fact -> page.paragraph(fact.text()));
+        document.header().stream()
+                .filter(line -> line.name().equals(RunTable.SUMMARY))
+                .forEach(line -> page.paragraph(line.text()));
         page.document(document);
         final CurveCharts curves = new CurveCharts();
         final List<Chart> charts =
@@ -44,7 +42,7 @@ public final class ComparisonReport {
             charts.forEach(page::chart);
         }
         page.section("manifests", "Manifests");
-        differences(page, comparison);
+        writeDifferences(page, comparison);
         sessions(comparison).forEach(run -> ManifestSection.write(page, run));
         page.section("order", "Round order");
         sessions(comparison).forEach(run -> {
@@ -57,7 +55,7 @@ public final class ComparisonReport {
             page.section("problems", "Problems");
             page.list(problems);
         }
-        return new Report(PageTemplate.page(document.title(), generator, page), problems);
+        return new HtmlReport(PageTemplate.page(document.title(), generator, page), problems);
     }
 
     private static List<Run> sessions(final RunComparison comparison) {
@@ -66,12 +64,12 @@ public final class ComparisonReport {
         return runs;
     }
 
-    private static void differences(final PageBuilder page, final RunComparison comparison) {
+    private static void writeDifferences(final PageBuilder page, final RunComparison comparison) {
         final List<ManifestDifference> differences = comparison.differences();
         page.paragraph(
                 differences.isEmpty()
-                        ? "The manifests differ in nothing that matters, or a side has none."
-                        : "What the manifests differ in; what changes from moment to moment is left out.");
+                        ? "The manifests have no relevant differences, or one side has no manifest."
+                        : "Differences between the manifests, excluding volatile fields.");
         if (!differences.isEmpty()) {
             page.table(
                     List.of("field", "base", "candidate"),
@@ -81,7 +79,7 @@ public final class ComparisonReport {
         }
     }
 
-    /** A chart for each group of rows; base and candidate of a row have its colour, and the base the second dash. */
+    /** Returns one chart per row group. Base and candidate share the row's colour and differ in dash pattern. */
     private static List<Chart> overlays(final RunComparison comparison, final CurveCharts curves) {
         final Map<RowKey, Row> rows = new LinkedHashMap<>();
         comparison.candidate().sessions().forEach(run -> run.rows().forEach(row -> rows.putIfAbsent(row.key(), row)));
@@ -89,7 +87,7 @@ public final class ComparisonReport {
         final List<Chart> charts = new ArrayList<>();
         final Run first = comparison.candidate().sessions().get(0);
         for (final RowGroup group : RowGroup.of(first, List.copyOf(rows.values()))) {
-            final List<Line> lines = new ArrayList<>();
+            final List<ChartSeries> lines = new ArrayList<>();
             for (final Row row : group.rows()) {
                 lines(comparison.candidate(), group.name(row) + ", candidate", group, row, curves)
                         .forEach(lines::add);
@@ -101,13 +99,17 @@ public final class ComparisonReport {
         return charts;
     }
 
-    private static Stream<Line> lines(
-            final Side side, final String name, final RowGroup group, final Row row, final CurveCharts curves) {
+    private static Stream<ChartSeries> lines(
+            final ComparisonSide side,
+            final String name,
+            final RowGroup group,
+            final Row row,
+            final CurveCharts curves) {
         return side.sessions().stream()
                 .flatMap(run -> run.row(row.key()).stream()
-                        .flatMap(own -> curves.line(
+                        .flatMap(sideRow -> curves.line(
                                 run,
-                                own,
+                                sideRow,
                                 name + (side.sessions().size() > 1 ? " " + run.name() : ""),
                                 group.colour(row))));
     }

@@ -1,16 +1,13 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.CurvePoint;
+import io.fizeau.results.metric.ForkCurve;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.PercentileCurves;
-import io.fizeau.results.metric.PercentileCurves.ForkCurve;
-import io.fizeau.results.metric.PercentileCurves.Point;
-import io.fizeau.results.metric.PercentileCurves.RowCurves;
-import io.fizeau.results.report.Chart.Axis;
-import io.fizeau.results.report.Chart.Line;
-import io.fizeau.results.report.Chart.Mark;
+import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
@@ -23,21 +20,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Percentile curves: of each row the median over its forks at each percentile, and a band from the least fork to the greatest. One thread. */
+/** Builds percentile charts: the median over a row's forks at each percentile, with a min-max band. Not thread-safe. */
 final class CurveCharts {
-    private static final double TAIL = 90;
-    static final String ABOUT =
-            "Raw latency. Line: median over forks at each percentile; band: from the least fork to the greatest. Every fork"
-                    + " counts everywhere. A line ends where fewer than half of the forks have ten messages beyond.";
+    private static final double MIN_TAIL_PERCENTILE = 90;
+    static final String DESCRIPTION =
+            "Raw latency. Line: median over forks at each percentile; band: min to max over all forks."
+                    + " A line ends where fewer than half of the forks have ten samples beyond the percentile.";
 
     private final Set<String> problems = new LinkedHashSet<>();
 
-    /** What could not be read of the rows that were asked for, one line each. */
+    /** Returns one line for each log that could not be read so far. */
     List<String> problems() {
         return List.copyOf(problems);
     }
 
-    /** A chart for each group that has curves. */
+    /** Returns one chart per row group. */
     List<Chart> of(final Run run, final List<Row> rows) {
         return RowGroup.of(run, rows).stream()
                 .map(group -> chart(
@@ -48,57 +45,65 @@ final class CurveCharts {
                 .toList();
     }
 
-    /** The line of a row, if it has a curve. */
-    Stream<Line> line(final Run run, final Row row, final String name, final String colour) {
+    /** Returns the series of a row; empty if it has no curve. */
+    Stream<ChartSeries> line(final Run run, final Row row, final String name, final String colour) {
         final boolean isValid = Validity.of(run, row).isValid();
-        final List<Mark> marks = marks(run, row, latency(row), isValid);
-        return marks.isEmpty()
+        final List<ChartPoint> points = points(run, row, latency(row), isValid);
+        return points.isEmpty()
                 ? Stream.empty()
-                : Stream.of(new Line(name + (isValid ? "" : " (INVALID)"), colour, Line.Kind.MEASURED, marks));
+                : Stream.of(new ChartSeries(name + (isValid ? "" : " (INVALID)"), colour, SeriesKind.MEASURED, points));
     }
 
-    static Chart chart(final String title, final List<Line> lines) {
+    static Chart chart(final String title, final List<ChartSeries> lines) {
         return new Chart(
                 title + ": percentiles.",
-                ABOUT,
-                new Axis("percentile", Axis.Unit.PERCENT, Axis.Scale.PERCENTILE),
-                new Axis("raw latency", Axis.Unit.TIME, Axis.Scale.LOG),
+                DESCRIPTION,
+                new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),
+                new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
                 lines);
     }
 
-    /** The percentiles that at least half of the forks tell for certain; each over all forks, so that no band falls. */
-    List<Mark> marks(final Run run, final Row row, final String latency, final boolean isValid) {
-        final RowCurves read =
+    /**
+     * Returns the percentiles that are certain in at least half of the forks. Each uses all forks, so the band is
+     * monotonic.
+     */
+    List<ChartPoint> points(final Run run, final Row row, final String latency, final boolean isValid) {
+        final RowCurves rowCurves =
                 PercentileCurves.read(run, row, name -> name.equals(latency) || name.equals(PercentileCurves.SAMPLED));
-        problems.addAll(read.problems());
-        final List<ForkCurve> curves = read.curves();
-        final List<Mark> marks = new ArrayList<>();
-        for (final double percentile : PercentileCurves.GRID) {
-            final List<Point> points = curves.stream()
+        problems.addAll(rowCurves.problems());
+        final List<ForkCurve> curves = rowCurves.curves();
+        final List<ChartPoint> points = new ArrayList<>();
+        for (final double percentile : PercentileCurves.PERCENTILES) {
+            final List<CurvePoint> curvePoints = curves.stream()
                     .flatMap(curve -> curve.points().stream())
                     .filter(point -> point.percentile() == percentile)
                     .toList();
-            final long certain =
-                    points.stream().filter(point -> !point.isUncertain()).count();
-            if (!points.isEmpty() && 2 * certain >= points.size()) {
-                marks.add(new Mark(
+            final long certainCount =
+                    curvePoints.stream().filter(point -> !point.isUncertain()).count();
+            if (!curvePoints.isEmpty() && 2 * certainCount >= curvePoints.size()) {
+                points.add(new ChartPoint(
                         percentile,
-                        Summary.of(points.stream().mapToDouble(Point::valueNs).toArray()),
+                        Summary.of(curvePoints.stream()
+                                .mapToDouble(CurvePoint::valueNs)
+                                .toArray()),
                         isValid,
-                        percentile < TAIL ? "" : support(points, certain) + uncertainty(row, latency, percentile)));
+                        percentile < MIN_TAIL_PERCENTILE
+                                ? ""
+                                : tailSupport(curvePoints, certainCount) + uncertainty(row, latency, percentile)));
             }
         }
-        return marks;
+        return points;
     }
 
-    /** What a tail stands on: the number of messages beyond in the fork that has fewest, and how many forks have too few. */
-    private static String support(final List<Point> points, final long certain) {
-        final long beyond = points.stream().mapToLong(Point::beyond).min().orElse(0);
-        return beyond + " beyond"
-                + (certain < points.size()
-                        ? ", uncertain in " + (points.size() - certain) + " of "
-                                + Figures.counted(points.size(), "fork")
+    /** Describes the min number of samples beyond a percentile, and in how many forks it is uncertain. */
+    private static String tailSupport(final List<CurvePoint> curvePoints, final long certainCount) {
+        final long minTailCount =
+                curvePoints.stream().mapToLong(CurvePoint::tailCount).min().orElse(0);
+        return minTailCount + " beyond"
+                + (certainCount < curvePoints.size()
+                        ? ", uncertain in " + (curvePoints.size() - certainCount) + " of "
+                                + NumberFormats.pluralize(curvePoints.size(), "fork")
                         : "");
     }
 
@@ -109,7 +114,7 @@ final class CurveCharts {
         final Percentile shown =
                 latency.equals(latency(row)) ? Percentile.of(row, point) : new Percentile(latency, point);
         return Metrics.PERCENTILES.contains(point)
-                        && ForkMetrics.over(row, shown).isMedianUncertain()
+                        && ForkMetrics.summarize(row, shown).isMedianUncertain()
                 ? ", uncertain (~)"
                 : "";
     }

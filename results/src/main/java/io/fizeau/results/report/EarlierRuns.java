@@ -17,9 +17,9 @@ public final class EarlierRuns {
 
     /** Returns the latest runs in the same parent folder that started before a run, oldest first; none for a JMH file. */
     public static List<Path> of(final Path run) {
-        final Path folder = run.toAbsolutePath().normalize();
-        final Path parent = folder.getParent();
-        if (parent == null || Files.isRegularFile(folder)) {
+        final Path directory = run.toAbsolutePath().normalize();
+        final Path parent = directory.getParent();
+        if (parent == null || Files.isRegularFile(directory)) {
             return List.of();
         }
         try (Stream<Path> siblings = Files.list(parent)) {
@@ -27,7 +27,7 @@ public final class EarlierRuns {
                             || !PackedRun.shortName(path).equals(path))
                     .map(PackedRun::shortName)
                     .filter(path -> path.getFileName().toString().matches("\\d{8}T\\d{6}Z-.*"))
-                    .filter(path -> path.compareTo(folder) < 0)
+                    .filter(path -> path.compareTo(directory) < 0)
                     .sorted()
                     .toList();
             return earlier.subList(Math.max(0, earlier.size() - MAX_RUNS), earlier.size());

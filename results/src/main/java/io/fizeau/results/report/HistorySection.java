@@ -1,14 +1,12 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.history.ChangePoint;
 import io.fizeau.results.history.Histories;
-import io.fizeau.results.history.Histories.HistoryOptions;
 import io.fizeau.results.history.History;
-import io.fizeau.results.history.History.ChangePoint;
-import io.fizeau.results.history.History.HistoryPoint;
-import io.fizeau.results.metric.Measures;
-import io.fizeau.results.report.Chart.Axis;
-import io.fizeau.results.report.Chart.Line;
-import io.fizeau.results.report.Chart.Mark;
+import io.fizeau.results.history.HistoryOptions;
+import io.fizeau.results.history.HistoryPoint;
+import io.fizeau.results.history.HistoryScenario;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
@@ -17,85 +15,91 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What each row is about, over the runs beside this one, and where it changed. Stateless. */
+/** The report section that plots each row's primary metric over earlier runs, with its change points. Stateless. */
 final class HistorySection {
-    /** With fewer runs there is no history to look at. */
-    private static final int FEWEST_RUNS = 3;
+    private static final int MIN_RUNS = 3;
 
     private HistorySection() {}
 
     /** A row of this run with its history. */
-    private record Followed(String name, String colour, History history) {}
+    private record RowHistory(String name, String colour, History history) {}
 
-    /** Another run's fault is no matter to this page: what cannot be read is passed over, and named by {@code fizeau history}. */
+    /** Writes the section. Unreadable runs are skipped silently; {@code fizeau history} reports them. */
     static void write(final PageBuilder page, final Run run, final List<Path> others) {
-        if (others.size() + 1 < FEWEST_RUNS) {
+        if (others.size() + 1 < MIN_RUNS) {
             return;
         }
         final List<Path> locations = new ArrayList<>(others);
         locations.add(run.location());
         final List<History> histories = Histories.read(locations, HistoryOptions.of(""), read -> {}).rows().stream()
-                .filter(history -> history.points().size() >= FEWEST_RUNS)
+                .filter(history -> history.points().size() >= MIN_RUNS)
                 .toList();
         boolean isFirst = true;
         for (final RowGroup group : RowGroup.of(run, run.rows())) {
-            final List<Followed> followed = followed(run, group, histories);
-            if (!followed.isEmpty()) {
+            final List<RowHistory> rowHistories = rowHistories(run, group, histories);
+            if (!rowHistories.isEmpty()) {
                 if (isFirst) {
                     page.section("history", "History");
                     isFirst = false;
                 }
-                page.chart(chart(group.title(), followed));
-                page.list(changes(followed));
+                page.chart(chart(group.title(), rowHistories));
+                page.list(changes(rowHistories));
             }
         }
     }
 
-    private static List<Followed> followed(final Run run, final RowGroup group, final List<History> histories) {
-        final List<Followed> followed = new ArrayList<>();
+    private static List<RowHistory> rowHistories(final Run run, final RowGroup group, final List<History> histories) {
+        final List<RowHistory> rowHistories = new ArrayList<>();
         for (final Row row : group.rows()) {
             histories.stream()
-                    .filter(history -> history.scenario().equals(History.Scenario.of(run, row.key())))
-                    .filter(history -> Measures.headline(row)
-                            .filter(own -> own.name().equals(history.measure().name())
-                                    && own.unit().equals(history.measure().unit()))
+                    .filter(history -> history.scenario().equals(HistoryScenario.of(run, row.key())))
+                    .filter(history -> RowMetrics.headline(row)
+                            .filter(headline ->
+                                    headline.name().equals(history.rowMetric().name())
+                                            && headline.unit()
+                                                    .equals(history.rowMetric().unit()))
                             .isPresent())
-                    .forEach(history -> followed.add(new Followed(group.name(row), group.colour(row), history)));
+                    .forEach(history -> rowHistories.add(new RowHistory(group.name(row), group.colour(row), history)));
         }
-        return followed;
+        return rowHistories;
     }
 
-    private static Chart chart(final String title, final List<Followed> followed) {
+    private static Chart chart(final String title, final List<RowHistory> rowHistories) {
         final TreeSet<String> runs = new TreeSet<>();
-        followed.forEach(each -> each.history().points().forEach(point -> runs.add(point.run())));
+        rowHistories.forEach(rowHistory -> rowHistory.history().points().forEach(point -> runs.add(point.run())));
         final List<String> names = List.copyOf(runs);
-        final List<Line> lines = new ArrayList<>();
-        for (final Followed each : followed) {
-            final List<Mark> marks = new ArrayList<>();
-            for (int i = 0; i < each.history().points().size(); i++) {
-                final HistoryPoint point = each.history().points().get(i);
+        final List<ChartSeries> lines = new ArrayList<>();
+        for (final RowHistory rowHistory : rowHistories) {
+            final List<ChartPoint> marks = new ArrayList<>();
+            for (int i = 0; i < rowHistory.history().points().size(); i++) {
+                final HistoryPoint point = rowHistory.history().points().get(i);
                 final Summary forks = point.value().forks();
-                marks.add(new Mark(
+                marks.add(new ChartPoint(
                         names.indexOf(point.run()),
                         new Summary(
                                 forks.count(),
                                 point.value().value(),
                                 forks.min(),
                                 forks.max(),
-                                forks.uncertain(),
+                                forks.uncertainCount(),
                                 forks.isMedianUncertain()),
                         point.validity().isValid(),
-                        isChange(each.history(), i) ? "CHANGED" : ""));
+                        isChange(rowHistory.history(), i) ? "CHANGED" : ""));
             }
-            lines.add(new Line(each.name(), each.colour(), Line.Kind.MEASURED, marks));
+            lines.add(new ChartSeries(rowHistory.name(), rowHistory.colour(), SeriesKind.MEASURED, marks));
         }
-        final History first = followed.get(0).history();
+        final History first = rowHistories.get(0).history();
         return new Chart(
-                title + ": " + first.measure().name() + " over the runs beside this one.",
-                "Point: the value of the run; band: the range of its forks. Hollow points are invalid and take part in no"
-                        + " change.",
-                new Axis("run", Axis.Unit.NUMBER, Axis.Scale.NAMES),
-                new Axis(first.measure().basis().label() + ' ' + first.measure().name(), unit(first), Axis.Scale.LOG),
+                title + ": " + first.rowMetric().name() + " over recent runs.",
+                "Point: the value of the run; band: the range of its forks. Hollow points are invalid and excluded from"
+                        + " change-point detection.",
+                new ChartAxis("run", AxisUnit.NUMBER, AxisScale.NAMES),
+                new ChartAxis(
+                        first.rowMetric().basis().label()
+                                + ' '
+                                + first.rowMetric().name(),
+                        unit(first),
+                        AxisScale.LOG),
                 names,
                 lines);
     }
@@ -104,29 +108,29 @@ final class HistorySection {
         return history.changes().stream().anyMatch(change -> change.point() == point);
     }
 
-    private static Axis.Unit unit(final History history) {
-        return switch (history.measure().unit()) {
-            case "ns" -> Axis.Unit.TIME;
-            case "1/s" -> Axis.Unit.COUNT;
-            case "Mbit/s" -> Axis.Unit.MBIT;
-            default -> Axis.Unit.NUMBER;
+    private static AxisUnit unit(final History history) {
+        return switch (history.rowMetric().unit()) {
+            case "ns" -> AxisUnit.TIME;
+            case "1/s" -> AxisUnit.COUNT;
+            case "Mbit/s" -> AxisUnit.MBIT;
+            default -> AxisUnit.NUMBER;
         };
     }
 
-    private static List<String> changes(final List<Followed> followed) {
+    private static List<String> changes(final List<RowHistory> rowHistories) {
         final List<String> lines = new ArrayList<>();
-        for (final Followed each : followed) {
-            final History history = each.history();
-            final Axis.Unit unit = unit(history);
+        for (final RowHistory rowHistory : rowHistories) {
+            final History history = rowHistory.history();
+            final AxisUnit unit = unit(history);
             for (final ChangePoint change : history.changes()) {
-                lines.add(each.name() + " changed at "
-                        + history.points().get(change.point()).run() + ": " + unit.text(change.before()) + " before, "
-                        + unit.text(change.after()) + " after"
+                lines.add(rowHistory.name() + " changed at "
+                        + history.points().get(change.point()).run() + ": " + unit.format(change.before()) + " before, "
+                        + unit.format(change.after()) + " after"
                         + (change.machineChanges().isEmpty()
                                 ? ""
-                                : "; of the machine: " + String.join("; ", change.machineChanges())));
+                                : "; host changes: " + String.join("; ", change.machineChanges())));
             }
-            history.remarks().forEach(remark -> lines.add(each.name() + ": " + remark));
+            history.warnings().forEach(warning -> lines.add(rowHistory.name() + ": " + warning));
         }
         return lines;
     }

@@ -1,12 +1,8 @@
 package io.fizeau.results.report;
 
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.Measure;
-import io.fizeau.results.metric.Measures;
-import io.fizeau.results.report.Chart.Axis;
-import io.fizeau.results.report.Chart.Line;
-import io.fizeau.results.report.Chart.Mark;
-import io.fizeau.results.report.RowGroup.Colours;
+import io.fizeau.results.metric.RowMetric;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -22,132 +18,141 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a bad link does: goodput against loss, and how much longer messages take that a loss hit; theory laid over. Stateless. */
+/** Charts for impaired links: goodput versus loss and loss recovery delay, with model predictions. Stateless. */
 final class LinkCharts {
     private static final String IMPAIR = "impair";
-    private static final String THEORY = "theory:";
-    private static final String EXTRA = THEORY + "extra.";
+    private static final String MODEL_PREFIX = "model:";
+    private static final String DELAY_MODEL_PREFIX = MODEL_PREFIX + "extra.";
     private static final double NS_PER_MS = 1e6;
-    /** A link that loses packets by one of the ways of docs/impairment.md; on any other no message is hit. */
-    private static final Pattern LOSES = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
+    /** Matches impairments that lose packets (see docs/impairment.md). Other links have no loss-affected messages. */
+    private static final Pattern LOSSY_LINK = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
 
-    private static final Pattern LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
+    private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
 
     private LinkCharts() {}
 
     static List<Chart> goodput(final Run run) {
         final Map<String, List<Row>> groups = new LinkedHashMap<>();
         for (final Row row : run.rows()) {
-            if (loss(row) > 0 && Measures.find(row, "goodput").isPresent()) {
-                final String rest = row.key().param(IMPAIR).replaceFirst("(^|:)loss=[0-9.]+%", "");
+            if (loss(row) > 0 && RowMetrics.find(row, "goodput").isPresent()) {
+                final String otherImpairments = row.key().param(IMPAIR).replaceFirst("(^|:)loss=[0-9.]+%", "");
                 groups.computeIfAbsent(
-                                row.key().param("messageBytes") + " B, " + rest.replaceFirst("^:", ""),
+                                row.key().param("messageBytes") + " B, " + otherImpairments.replaceFirst("^:", ""),
                                 title -> new ArrayList<>())
                         .add(row);
             }
         }
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, rows) -> charts.add(new Chart(
-                "Goodput against loss, " + title.replaceFirst(", $", "") + '.',
-                "Payload at the receiver; line: median over forks, band: from the least fork to the greatest. Dotted: what the formulas"
-                        + " mathis, pftk and cubic say for TCP's own parameters on that link.",
-                new Axis("loss", Axis.Unit.PERCENT, Axis.Scale.LOG),
-                new Axis("goodput", Axis.Unit.MBIT, Axis.Scale.LOG),
+                "Goodput vs. loss, " + title.replaceFirst(", $", "") + '.',
+                "Payload rate at the receiver. Line: median over forks; band: min to max. Dotted: predictions of the"
+                        + " Mathis, PFTK and CUBIC models for TCP's parameters on that link.",
+                new ChartAxis("loss", AxisUnit.PERCENT, AxisScale.LOG),
+                new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
                 List.of(),
                 goodputLines(run, rows))));
         return charts;
     }
 
-    private static List<Line> goodputLines(final Run run, final List<Row> rows) {
+    private static List<ChartSeries> goodputLines(final Run run, final List<Row> rows) {
         final RowGroup group =
                 new RowGroup("", rows.stream().map(LinkCharts::withoutLoss).toList());
         final Map<String, List<Row>> byName = new LinkedHashMap<>();
         rows.forEach(row -> byName.computeIfAbsent(group.name(withoutLoss(row)), name -> new ArrayList<>())
                 .add(row));
-        final List<Line> lines = new ArrayList<>();
-        byName.forEach((name, own) -> lines.add(new Line(
+        final List<ChartSeries> lines = new ArrayList<>();
+        byName.forEach((name, seriesRows) -> lines.add(new ChartSeries(
                 name,
-                group.colour(own.get(0)),
-                Line.Kind.MEASURED,
-                own.stream()
+                group.colour(seriesRows.get(0)),
+                SeriesKind.MEASURED,
+                seriesRows.stream()
                         .sorted(Comparator.comparingDouble(LinkCharts::loss))
-                        .map(row -> new Mark(loss(row), of(row, "goodput"), isValid(run, row), ""))
+                        .map(row -> new ChartPoint(loss(row), summarize(row, "goodput"), isValid(run, row), ""))
                         .toList())));
-        lines.addAll(theory(rows));
+        lines.addAll(modelSeries(rows));
         return lines;
     }
 
-    /** A line for each formula. Where rows of the same loss have other parameters, its band spans them. */
-    private static List<Line> theory(final List<Row> rows) {
-        final Map<String, Map<Double, List<Double>>> formulas = new TreeMap<>();
+    /** Returns one series per model. Its band spans the rows that have the same loss rate but other parameters. */
+    private static List<ChartSeries> modelSeries(final List<Row> rows) {
+        final Map<String, Map<Double, List<Double>>> models = new TreeMap<>();
         for (final Row row : rows) {
-            for (final Measure measure : Measures.of(row)) {
-                if (measure.name().startsWith(THEORY)) {
-                    formulas.computeIfAbsent(measure.name(), name -> new TreeMap<>())
+            for (final RowMetric rowMetric : RowMetrics.of(row)) {
+                if (rowMetric.name().startsWith(MODEL_PREFIX)) {
+                    models.computeIfAbsent(rowMetric.name(), name -> new TreeMap<>())
                             .computeIfAbsent(loss(row), loss -> new ArrayList<>())
-                            .add(ForkMetrics.over(row, measure.ofFork()).median());
+                            .add(ForkMetrics.summarize(row, rowMetric.forkMetric())
+                                    .median());
                 }
             }
         }
-        final List<Line> lines = new ArrayList<>();
-        formulas.forEach((name, values) -> {
-            final List<Mark> marks = new ArrayList<>();
-            values.forEach((loss, told) -> marks.add(new Mark(
+        final List<ChartSeries> lines = new ArrayList<>();
+        models.forEach((name, values) -> {
+            final List<ChartPoint> marks = new ArrayList<>();
+            values.forEach((loss, predictions) -> marks.add(new ChartPoint(
                     loss,
-                    Summary.of(told.stream().mapToDouble(Double::doubleValue).toArray()),
+                    Summary.of(predictions.stream()
+                            .mapToDouble(Double::doubleValue)
+                            .toArray()),
                     true,
                     "")));
-            lines.add(new Line("theory: " + name.substring(THEORY.length()), Colours.THEORY, Line.Kind.THEORY, marks));
+            lines.add(new ChartSeries(
+                    "model: " + name.substring(MODEL_PREFIX.length()),
+                    TransportColours.MODEL,
+                    SeriesKind.MODEL,
+                    marks));
         });
         return lines;
     }
 
-    /** How much longer hit messages took, with what the formulas say of a single loss. */
+    /** Returns charts of the extra delay of loss-affected messages, with the model predictions for a single loss. */
     static List<Chart> recovery(final Run run, final CurveCharts curves) {
         final List<Row> rows = run.rows().stream()
                 .filter(row -> run.suite(row.key())
                         .filter(suite -> suite.metrics().contains(Metrics.MODEL_DELAY))
                         .isPresent())
-                .filter(row -> LOSES.matcher(row.key().param(IMPAIR)).find())
+                .filter(row -> LOSSY_LINK.matcher(row.key().param(IMPAIR)).find())
                 .toList();
         final List<Chart> charts = new ArrayList<>();
         for (final RowGroup group : RowGroup.of(run, rows)) {
-            final List<Line> lines = new ArrayList<>();
+            final List<ChartSeries> lines = new ArrayList<>();
             for (final Row row : group.rows()) {
-                final List<Mark> marks = curves.marks(run, row, "hit.estimated", isValid(run, row)).stream()
+                final List<ChartPoint> marks = curves.points(run, row, "affected.estimated", isValid(run, row)).stream()
                         .filter(mark -> mark.x() > 0)
                         .toList();
                 if (!marks.isEmpty()) {
                     final String colour = group.colour(row);
-                    lines.add(new Line(group.name(row), colour, Line.Kind.MEASURED, marks));
-                    lines.addAll(extra(row, colour, marks));
+                    lines.add(new ChartSeries(group.name(row), colour, SeriesKind.MEASURED, marks));
+                    lines.addAll(delayModelSeries(row, colour, marks));
                 }
             }
             charts.add(new Chart(
-                    group.title() + ": how much longer a message takes that a loss hit.",
-                    "Hit are those slower than the median by half a round trip, an estimate. Dotted: one loss that is repaired by what"
-                            + " later packets show (sack, nak), by the retransmission timer (rto) or by the tail's (tail).",
-                    new Axis("percentile of hit messages", Axis.Unit.PERCENT, Axis.Scale.PERCENTILE),
-                    new Axis("raw extra time", Axis.Unit.TIME, Axis.Scale.LOG),
+                    group.title() + ": extra delay of loss-affected messages.",
+                    "A message is estimated to be loss-affected if it exceeds the median by half an RTT. Dotted: a single loss"
+                            + " recovered by SACK or NAK (sack, nak), the retransmission timeout (rto) or the tail loss timer (tail).",
+                    new ChartAxis("percentile of loss-affected messages", AxisUnit.PERCENT, AxisScale.PERCENTILE),
+                    new ChartAxis("raw extra delay", AxisUnit.TIME, AxisScale.LOG),
                     List.of(),
                     lines));
         }
         return charts;
     }
 
-    private static List<Line> extra(final Row row, final String colour, final List<Mark> marks) {
-        final List<Line> lines = new ArrayList<>();
-        for (final Measure measure : Measures.of(row)) {
-            if (measure.name().startsWith(EXTRA)) {
-                final double ns = ForkMetrics.over(row, measure.ofFork()).median() * NS_PER_MS;
-                lines.add(new Line(
-                        "theory: " + measure.name().substring(EXTRA.length()) + " of "
+    private static List<ChartSeries> delayModelSeries(
+            final Row row, final String colour, final List<ChartPoint> marks) {
+        final List<ChartSeries> lines = new ArrayList<>();
+        for (final RowMetric rowMetric : RowMetrics.of(row)) {
+            if (rowMetric.name().startsWith(DELAY_MODEL_PREFIX)) {
+                final double ns =
+                        ForkMetrics.summarize(row, rowMetric.forkMetric()).median() * NS_PER_MS;
+                lines.add(new ChartSeries(
+                        "model: " + rowMetric.name().substring(DELAY_MODEL_PREFIX.length()) + " of "
                                 + row.key().transport(),
                         colour,
-                        Line.Kind.THEORY,
+                        SeriesKind.MODEL,
                         List.of(
-                                new Mark(marks.get(0).x(), Summary.of(ns), true, ""),
-                                new Mark(marks.get(marks.size() - 1).x(), Summary.of(ns), true, ""))));
+                                new ChartPoint(marks.get(0).x(), Summary.of(ns), true, ""),
+                                new ChartPoint(marks.get(marks.size() - 1).x(), Summary.of(ns), true, ""))));
             }
         }
         return lines;
@@ -159,15 +164,15 @@ final class LinkCharts {
         return new Row(new RowKey(row.key().benchmark(), params), row.forks(), row.suite());
     }
 
-    /** The share of packets that the link loses at random, in percent; NaN if it was not told to. */
+    /** Returns the configured random loss rate in percent, or NaN if there is none. */
     static double loss(final Row row) {
-        final Matcher loss = LOSS.matcher(row.key().param(IMPAIR));
+        final Matcher loss = RANDOM_LOSS.matcher(row.key().param(IMPAIR));
         return loss.find() ? new RowKey("", Map.of("loss", loss.group(1))).number("loss") : Double.NaN;
     }
 
-    private static Summary of(final Row row, final String measure) {
-        return Measures.find(row, measure)
-                .map(found -> ForkMetrics.over(row, found.ofFork()))
+    private static Summary summarize(final Row row, final String metricId) {
+        return RowMetrics.find(row, metricId)
+                .map(found -> ForkMetrics.summarize(row, found.forkMetric()))
                 .orElse(Summary.of());
     }
 

@@ -2,15 +2,15 @@ package io.fizeau.results.report;
 
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.report.Chart.Axis;
-import io.fizeau.results.report.Chart.Line;
-import io.fizeau.results.report.Chart.Mark;
-import io.fizeau.results.report.RowGroup.Colours;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Suite;
+import io.fizeau.results.table.RateOutcome;
+import io.fizeau.results.table.SweepCurve;
+import io.fizeau.results.table.SweepPoint;
 import io.fizeau.results.table.SweepTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,38 +18,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Latency and throughput against the offered rate, out of a sweep or of an open loop at several rates. Stateless. */
+/** Charts of latency and throughput versus offered rate, from a sweep or an open loop at several rates. Stateless. */
 final class LoadCharts {
-    private static final String ABOUT =
-            "Latency counts from when a message was due. Line: median over forks; band: from the least fork to"
-                    + " the greatest. Where a rate was not kept there is no latency.";
+    private static final String DESCRIPTION =
+            "Latency is measured from the intended send time. Line: median over forks; band: min to"
+                    + " max. Rates that were not sustained have no latency.";
 
     private LoadCharts() {}
 
     /** One transport at one rate. */
-    private record Load(
-            double perSecond, Summary sent, Summary p50Ns, Summary p99Ns, Summary p999Ns, boolean valid, String note) {}
+    private record LoadPoint(
+            double offeredPerSecond,
+            Summary sentPerSecond,
+            Summary p50Ns,
+            Summary p99Ns,
+            Summary p999Ns,
+            boolean valid,
+            String note) {}
 
-    /** By what stands on one chart, then by line. Empty unless something was offered at two rates at least. */
+    /** Returns the charts of each scenario that was measured at two or more rates. */
     static List<Chart> of(final RunEvaluation evaluation) {
         final Run run = evaluation.run();
-        final Map<String, Map<String, List<Load>>> groups =
+        final Map<String, Map<String, List<LoadPoint>>> groups =
                 run.manifest().sweep().isPresent() ? ofSweep(run) : ofOpenLoop(evaluation);
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, lines) -> {
             if (lines.values().stream().anyMatch(loads -> loads.size() > 1)) {
-                charts.add(latency(title + ": p50 against load.", lines, Load::p50Ns));
-                charts.add(latency(title + ": p99 against load.", lines, Load::p99Ns));
-                charts.add(latency(title + ": p99.9 against load.", lines, Load::p999Ns));
+                charts.add(latency(title + ": p50 vs. load.", lines, LoadPoint::p50Ns));
+                charts.add(latency(title + ": p99 vs. load.", lines, LoadPoint::p99Ns));
+                charts.add(latency(title + ": p99.9 vs. load.", lines, LoadPoint::p999Ns));
                 charts.add(throughput(title, lines));
             }
         });
         return charts;
     }
 
-    private static Map<String, Map<String, List<Load>>> ofSweep(final Run run) {
-        final Map<String, Map<String, List<Load>>> groups = new LinkedHashMap<>();
-        for (final SweepTable.Curve curve : SweepTable.of(run).curves()) {
+    private static Map<String, Map<String, List<LoadPoint>>> ofSweep(final Run run) {
+        final Map<String, Map<String, List<LoadPoint>>> groups = new LinkedHashMap<>();
+        for (final SweepCurve curve : SweepTable.of(run).curves()) {
             groups.computeIfAbsent(curve.scenario(), title -> new LinkedHashMap<>())
                     .put(
                             curve.name(),
@@ -60,28 +66,29 @@ final class LoadCharts {
         return groups;
     }
 
-    private static Load load(final SweepTable.Curve curve, final SweepTable.Point point) {
-        final boolean holds = point.outcome() == SweepTable.Outcome.HOLDS;
-        return new Load(
+    private static LoadPoint load(final SweepCurve curve, final SweepPoint point) {
+        final boolean isSustained = point.outcome() == RateOutcome.PASS;
+        return new LoadPoint(
                 point.ratePerSecond(),
                 point.achievedPerSecond(),
                 point.p50Ns(),
                 point.p99Ns(),
                 point.p999Ns(),
                 point.validity().isValid() && curve.setup().isValid(),
-                holds ? "" : "held in " + point.held() + " of " + point.forks());
+                isSustained ? "" : "sustained in " + point.sustained() + " of " + point.forks());
     }
 
-    private static Map<String, Map<String, List<Load>>> ofOpenLoop(final RunEvaluation evaluation) {
-        final Map<String, Map<String, List<Load>>> groups = new LinkedHashMap<>();
+    private static Map<String, Map<String, List<LoadPoint>>> ofOpenLoop(final RunEvaluation evaluation) {
+        final Map<String, Map<String, List<LoadPoint>>> groups = new LinkedHashMap<>();
         for (final Scenario scenario : evaluation.scenarios()) {
             final double rate = scenario.key().number("rate");
-            if (scenario.suite().loop() == Suite.Loop.OPEN && Double.isFinite(rate)) {
-                final String title = Document.joined(", ", scenario.suite().title(), scenario.titleWithout("rate"));
-                for (final Scenario.Member member : scenario.members()) {
+            if (scenario.suite().loop() == LoadModel.OPEN && Double.isFinite(rate)) {
+                final String title =
+                        Document.joinNonEmpty(", ", scenario.suite().title(), scenario.titleWithout("rate"));
+                for (final ScenarioMember member : scenario.members()) {
                     groups.computeIfAbsent(title, key -> new LinkedHashMap<>())
                             .computeIfAbsent(member.name(), name -> new ArrayList<>())
-                            .add(new Load(
+                            .add(new LoadPoint(
                                     rate,
                                     evaluation.value(member, Metrics.SEND_RATE).forks(),
                                     evaluation.value(member, Metrics.P50).forks(),
@@ -96,52 +103,54 @@ final class LoadCharts {
     }
 
     private static Chart latency(
-            final String title, final Map<String, List<Load>> loads, final Function<Load, Summary> figure) {
+            final String title, final Map<String, List<LoadPoint>> loads, final Function<LoadPoint, Summary> metric) {
         return new Chart(
                 title,
-                ABOUT,
-                offered(),
-                new Axis("raw latency", Axis.Unit.TIME, Axis.Scale.LOG),
+                DESCRIPTION,
+                offeredAxis(),
+                new ChartAxis("raw latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                lines(loads, figure));
+                lines(loads, metric));
     }
 
-    private static Chart throughput(final String title, final Map<String, List<Load>> loads) {
-        final List<Line> lines = new ArrayList<>(lines(loads, Load::sent));
-        final List<Mark> asOffered = loads.values().stream()
+    private static Chart throughput(final String title, final Map<String, List<LoadPoint>> loads) {
+        final List<ChartSeries> lines = new ArrayList<>(lines(loads, LoadPoint::sentPerSecond));
+        final List<ChartPoint> idealPoints = loads.values().stream()
                 .flatMap(List::stream)
-                .map(Load::perSecond)
+                .map(LoadPoint::offeredPerSecond)
                 .distinct()
                 .sorted()
-                .map(rate -> new Mark(rate, Summary.of(rate), true, ""))
+                .map(rate -> new ChartPoint(rate, Summary.of(rate), true, ""))
                 .toList();
-        lines.add(new Line("as offered", Colours.THEORY, Line.Kind.THEORY, asOffered));
+        lines.add(new ChartSeries("offered rate", TransportColours.MODEL, SeriesKind.MODEL, idealPoints));
         return new Chart(
-                title + ": sent against offered.",
-                "What keeps up lies on the dotted line.",
-                offered(),
-                new Axis("sent", Axis.Unit.COUNT, Axis.Scale.LOG),
+                title + ": achieved vs. offered rate.",
+                "Points on the dotted line sustained the offered rate.",
+                offeredAxis(),
+                new ChartAxis("sent", AxisUnit.COUNT, AxisScale.LOG),
                 List.of(),
                 lines);
     }
 
-    private static Axis offered() {
-        return new Axis("offered", Axis.Unit.COUNT, Axis.Scale.LOG);
+    private static ChartAxis offeredAxis() {
+        return new ChartAxis("offered", AxisUnit.COUNT, AxisScale.LOG);
     }
 
-    private static Mark mark(final Load load, final Summary figure) {
-        final String uncertain = figure.isMedianUncertain() ? "uncertain: too few messages" : "";
-        return new Mark(load.perSecond(), figure, load.valid(), Document.joined("; ", load.note(), uncertain));
+    private static ChartPoint mark(final LoadPoint load, final Summary metric) {
+        final String uncertain = metric.isMedianUncertain() ? "uncertain: too few messages" : "";
+        return new ChartPoint(
+                load.offeredPerSecond(), metric, load.valid(), Document.joinNonEmpty("; ", load.note(), uncertain));
     }
 
-    private static List<Line> lines(final Map<String, List<Load>> loads, final Function<Load, Summary> figure) {
+    private static List<ChartSeries> lines(
+            final Map<String, List<LoadPoint>> loads, final Function<LoadPoint, Summary> metric) {
         return loads.entrySet().stream()
-                .map(line -> new Line(
+                .map(line -> new ChartSeries(
                         line.getKey(),
-                        Colours.of(line.getKey()),
-                        Line.Kind.MEASURED,
+                        TransportColours.of(line.getKey()),
+                        SeriesKind.MEASURED,
                         line.getValue().stream()
-                                .map(load -> mark(load, figure.apply(load)))
+                                .map(load -> mark(load, metric.apply(load)))
                                 .toList()))
                 .toList();
     }

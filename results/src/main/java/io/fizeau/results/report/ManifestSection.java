@@ -9,23 +9,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The whole manifest but the list of forks, which the round order shows. Stateless. */
+/** The report section with the manifest, except for the forks, which {@link OrderSection} shows. Stateless. */
 final class ManifestSection {
-    /** Shown elsewhere. */
-    private static final Set<String> ELSEWHERE = Set.of("forks", "schema");
+    private static final Set<String> OMITTED_FIELDS = Set.of("forks", "schema");
 
     private ManifestSection() {}
 
     static void write(final PageBuilder page, final Run run) {
         if (!run.hasManifest()) {
-            page.paragraph("There is no manifest: nothing is known of the machine, the build and the order.");
+            page.paragraph("There is no manifest, so the host, build and execution order are unknown.");
             return;
         }
         final List<List<String>> rows = new ArrayList<>();
         try {
             final JsonNode root = RunReader.manifestJson(run.files());
             root.properties().stream()
-                    .filter(e -> !ELSEWHERE.contains(e.getKey()))
+                    .filter(e -> !OMITTED_FIELDS.contains(e.getKey()))
                     .forEach(e -> flatten(rows, e.getKey(), e.getValue()));
         } catch (final ResultsException e) {
             page.warning("manifest.json: cannot be read again");
@@ -37,17 +36,17 @@ final class ManifestSection {
     }
 
     private static void flatten(final List<List<String>> rows, final String name, final JsonNode value) {
-        final boolean isShort = value.isArray() && value.valueStream().allMatch(JsonNode::isValueNode);
+        final boolean isScalarArray = value.isArray() && value.valueStream().allMatch(JsonNode::isValueNode);
         if (value.isObject()) {
             value.properties().forEach(e -> flatten(rows, name + '.' + e.getKey(), e.getValue()));
-        } else if (value.isArray() && !isShort) {
+        } else if (value.isArray() && !isScalarArray) {
             for (int i = 0; i < value.size(); i++) {
                 flatten(rows, name + '[' + i + ']', value.get(i));
             }
         } else {
             rows.add(List.of(
                     name,
-                    isShort
+                    isScalarArray
                             ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))
                             : value.asText()));
         }

@@ -2,9 +2,7 @@ package io.fizeau.results.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.fizeau.results.document.Figures;
-import io.fizeau.results.report.PageBuilder.Html;
-import io.fizeau.results.report.RowGroup.Colours;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Run;
@@ -17,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What ran in which order, and what failed: a square for each fork, which names its row, and a line for each round. Stateless. */
+/** The report section with the execution order and failures: one line per round and one square per fork. Stateless. */
 final class OrderSection {
     private OrderSection() {}
 
@@ -31,23 +29,24 @@ final class OrderSection {
         forks.forEach(fork ->
                 rounds.computeIfAbsent(fork.round(), round -> new ArrayList<>()).add(fork));
         final long failed = forks.stream().filter(fork -> !fork.ok()).count();
-        page.paragraph(forks.size() + " forks in " + Figures.counted(rounds.size(), "round")
-                + ", from left to right in the order run; " + (failed == 0 ? "none failed." : failed + " failed (x)."));
+        page.paragraph(forks.size() + " forks in " + NumberFormats.pluralize(rounds.size(), "round")
+                + ", in execution order from left to right; "
+                + (failed == 0 ? "none failed." : failed + " failed (x)."));
         final Map<String, Integer> rows = new LinkedHashMap<>();
         forks.forEach(fork -> rows.putIfAbsent(label(fork), rows.size()));
         page.raw("<div class=\"rounds\" data-rows=\""
-                + Html.escape(kinds(forks, rows).toString()) + "\">\n");
-        // The steps of a sweep are no rounds: which rate comes next follows from the one before.
+                + HtmlText.escape(rowStyles(forks, rows).toString()) + "\">\n");
+        // A sweep has no rounds: each rate depends on the previous result.
         if (run.manifest().sweep().isPresent() || rounds.size() == forks.size()) {
-            line(page, "all", forks, rows);
+            writeRound(page, "all", forks, rows);
         } else {
-            rounds.forEach((round, entries) -> line(page, "round " + (round + 1), entries, rows));
+            rounds.forEach((round, entries) -> writeRound(page, "round " + (round + 1), entries, rows));
         }
         page.raw("</div>\n");
-        keys(page, forks);
+        writeLegend(page, forks);
         if (failed > 0) {
             page.table(
-                    List.of("order", "round", "row", "why it failed"),
+                    List.of("order", "round", "row", "failure reason"),
                     forks.stream()
                             .filter(fork -> !fork.ok())
                             .map(OrderSection::cells)
@@ -55,17 +54,20 @@ final class OrderSection {
         }
     }
 
-    /** For each kind of fork what its square says and its colour. */
-    private static ArrayNode kinds(final List<ForkEntry> forks, final Map<String, Integer> rows) {
+    /** Returns the label and colour of each row's squares. */
+    private static ArrayNode rowStyles(final List<ForkEntry> forks, final Map<String, Integer> rows) {
         final Map<String, String> colours = new HashMap<>();
-        forks.forEach(fork -> colours.putIfAbsent(label(fork), Colours.of(colourName(fork))));
-        final ArrayNode kinds = JsonNodeFactory.instance.arrayNode();
-        rows.keySet().forEach(label -> kinds.addArray().add(label).add(colours.get(label)));
-        return kinds;
+        forks.forEach(fork -> colours.putIfAbsent(label(fork), TransportColours.of(colourName(fork))));
+        final ArrayNode rowStyles = JsonNodeFactory.instance.arrayNode();
+        rows.keySet().forEach(label -> rowStyles.addArray().add(label).add(colours.get(label)));
+        return rowStyles;
     }
 
-    /** The page's script makes squares of it: of thousands of forks their markup would be most of the page. */
-    private static void line(
+    /**
+     * Writes a compact list that the script expands into squares. Markup for thousands of forks would dominate the page
+     * size.
+     */
+    private static void writeRound(
             final PageBuilder page, final String name, final List<ForkEntry> forks, final Map<String, Integer> rows) {
         page.raw("<div data-forks=\""
                 + forks.stream()
@@ -74,16 +76,16 @@ final class OrderSection {
                 + "\"><span>" + name + "</span></div>\n");
     }
 
-    private static void keys(final PageBuilder page, final List<ForkEntry> forks) {
-        final Map<String, String> keys = new LinkedHashMap<>();
-        forks.forEach(fork -> keys.putIfAbsent(colourName(fork), Colours.of(colourName(fork))));
+    private static void writeLegend(final PageBuilder page, final List<ForkEntry> forks) {
+        final Map<String, String> colours = new LinkedHashMap<>();
+        forks.forEach(fork -> colours.putIfAbsent(colourName(fork), TransportColours.of(colourName(fork))));
         page.raw("<p class=\"keys\">");
-        keys.forEach((name, colour) ->
-                page.raw("<span><i style=\"background:" + colour + "\"></i>" + Html.escape(name) + "</span> "));
+        colours.forEach((name, colour) ->
+                page.raw("<span><i style=\"background:" + colour + "\"></i>" + HtmlText.escape(name) + "</span> "));
         page.raw("</p>\n");
     }
 
-    /** The transport without its options, which share its colour; the benchmark where there is no transport. */
+    /** Returns the colour key: the transport name without options, or the benchmark if there is no transport. */
     private static String colourName(final ForkEntry fork) {
         final String spec = fork.key().transport();
         return spec.isEmpty() ? fork.key().simpleName() : spec.replaceFirst("[?+].*", "");
@@ -97,7 +99,7 @@ final class OrderSection {
                 fork.reason().isEmpty() ? "no reason given" : fork.reason());
     }
 
-    /** What told rows apart is enough here. */
+    /** Returns the benchmark and the parameters that usually distinguish rows. */
     private static String label(final ForkEntry fork) {
         final StringBuilder label = new StringBuilder(fork.key().simpleName());
         for (final String name : List.of("transport", "messageBytes", "rate", "sends", "impair", "congestion")) {

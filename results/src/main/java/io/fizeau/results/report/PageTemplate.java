@@ -3,10 +3,6 @@ package io.fizeau.results.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.report.Chart.Axis;
-import io.fizeau.results.report.Chart.Line;
-import io.fizeau.results.report.Chart.Mark;
-import io.fizeau.results.report.PageBuilder.Html;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,15 +20,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The page around a body: style, script and the chart library, all within the one file. Its content security policy lets nothing be
- * fetched, and no script run but the two that are in it. Stateless.
+ * Wraps a body in a self-contained page with inlined styles, script and chart library. Its content security policy
+ * blocks all requests and all scripts except the two inlined ones. Stateless.
  */
 final class PageTemplate {
-    /** A chart shows no more digits than this. */
-    private static final MathContext DIGITS = new MathContext(5);
+    private static final MathContext CHART_PRECISION = new MathContext(5);
 
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
-    private static final Pattern PLACE = Pattern.compile("@([a-z-]+)@");
+    private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z-]+)@");
 
     private PageTemplate() {}
 
@@ -42,49 +37,50 @@ final class PageTemplate {
         return fill(
                 resource("report.html"),
                 Map.ofEntries(
-                        Map.entry("title", Html.escape(title)),
-                        Map.entry("generator", Html.escape(generator)),
+                        Map.entry("title", HtmlText.escape(title)),
+                        Map.entry("generator", HtmlText.escape(generator)),
                         Map.entry("library-hash", hash(library)),
                         Map.entry("script-hash", hash(script)),
-                        // A comment ends at its first "-->", which a licence does not hold.
+                        // The licence goes into an HTML comment, so it must not contain "-->".
                         Map.entry("licence", resource(UPLOT + "LICENSE").strip()),
                         Map.entry("library-style", resource(UPLOT + "dist/uPlot.min.css")),
                         Map.entry("style", resource("report.css")),
-                        Map.entry("contents", content.contents()),
+                        Map.entry("contents", content.tableOfContents()),
                         Map.entry("body", content.body()),
                         Map.entry("data", json(content.charts())),
                         Map.entry("library", library),
                         Map.entry("script", script)));
     }
 
-    /** One pass, so that what is filled in is never taken for a place itself. */
+    /** Substitutes in a single pass, so that inserted text is never treated as a placeholder. */
     private static String fill(final String template, final Map<String, String> values) {
-        final Matcher place = PLACE.matcher(template);
+        final Matcher placeholder = PLACEHOLDER.matcher(template);
         final StringBuilder page = new StringBuilder();
-        while (place.find()) {
-            final String value = values.get(place.group(1));
+        while (placeholder.find()) {
+            final String value = values.get(placeholder.group(1));
             if (value == null) {
-                throw new IllegalStateException("report.html has a place " + place.group() + " that nothing fills");
+                throw new IllegalStateException(
+                        "report.html has the placeholder " + placeholder.group() + " without a value");
             }
-            place.appendReplacement(page, Matcher.quoteReplacement(value));
+            placeholder.appendReplacement(page, Matcher.quoteReplacement(value));
         }
-        return place.appendTail(page).toString();
+        return placeholder.appendTail(page).toString();
     }
 
-    /** As a content security policy names a script. */
+    /** Returns the hash source of a script for a content security policy. */
     private static String hash(final String script) {
         try {
             final byte[] digest = MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
             return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
         } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 
     static String resource(final String name) {
         try (InputStream in = PageTemplate.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("the class path lacks " + name);
+                throw new IllegalStateException("missing class path resource " + name);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (final IOException e) {
@@ -93,14 +89,13 @@ final class PageTemplate {
     }
 
     /**
-     * Charts as the JSON that the page's script reads: for each line its marks as {@code [x, middle, least, greatest, valid, note]}, the
-     * note only where there is one, and just {@code [x]} where a line has nothing to tell, which breaks it. What could end the script
-     * element is written as an escape.
+     * Serializes charts for the page's script. A point is {@code [x, median, min, max, valid, note]} with an optional
+     * note, or {@code [x]} for a gap in the line. Characters that could end the script element are escaped.
      */
     private static String json(final List<Chart> charts) {
         final ArrayNode array = JsonNodeFactory.instance.arrayNode();
         charts.forEach(chart -> array.add(chart(chart)));
-        // These stand in strings only, never in the structure of JSON.
+        // These characters occur only inside JSON strings.
         return array.toString().replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e");
     }
 
@@ -108,26 +103,26 @@ final class PageTemplate {
         final ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.set("x", axis(chart.x()));
         node.set("y", axis(chart.y()));
-        if (!chart.names().isEmpty()) {
+        if (!chart.categories().isEmpty()) {
             final ArrayNode names = node.putArray("names");
-            chart.names().forEach(names::add);
+            chart.categories().forEach(names::add);
         }
         final ArrayNode lines = node.putArray("lines");
-        final Map<String, Integer> ofColour = new HashMap<>();
-        for (final Line line : chart.lines()) {
+        final Map<String, Integer> seriesCountByColour = new HashMap<>();
+        for (final ChartSeries line : chart.series()) {
             final ArrayNode marks = lines.addObject()
                     .put("name", line.name())
                     .put("colour", line.colour())
-                    // Each further line of a colour has another dash; what a formula says is dotted.
-                    .put("style", ofColour.merge(line.colour() + line.kind(), 1, Integer::sum) - 1)
-                    .put("theory", line.kind() == Line.Kind.THEORY)
+                    // Series of the same colour get different dash patterns; models are dotted.
+                    .put("style", seriesCountByColour.merge(line.colour() + line.kind(), 1, Integer::sum) - 1)
+                    .put("model", line.kind() == SeriesKind.MODEL)
                     .putArray("marks");
-            line.marks().forEach(mark -> add(marks, mark));
+            line.points().forEach(mark -> add(marks, mark));
         }
         return node;
     }
 
-    private static ObjectNode axis(final Axis axis) {
+    private static ObjectNode axis(final ChartAxis axis) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("label", axis.label())
@@ -135,7 +130,7 @@ final class PageTemplate {
                 .put("scale", axis.scale().name().toLowerCase(Locale.ROOT));
     }
 
-    private static void add(final ArrayNode marks, final Mark mark) {
+    private static void add(final ArrayNode marks, final ChartPoint mark) {
         final ArrayNode node = marks.addArray().add(plain(BigDecimal.valueOf(mark.x())));
         if (!mark.y().isPresent()) {
             return;
@@ -150,7 +145,7 @@ final class PageTemplate {
     }
 
     private static BigDecimal rounded(final double value) {
-        final BigDecimal rounded = new BigDecimal(value).round(DIGITS);
+        final BigDecimal rounded = new BigDecimal(value).round(CHART_PRECISION);
         return rounded.signum() == 0 ? BigDecimal.ZERO : rounded.stripTrailingZeros();
     }
 

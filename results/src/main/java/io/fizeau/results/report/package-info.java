@@ -1,4 +1,4 @@
-/** {@code report.html}: one offline page about a run, or about two runs beside each other. */
+/** {@code report.html}: a self-contained offline report of a run or a comparison. */
 @NullMarked
 package io.fizeau.results.report;
 

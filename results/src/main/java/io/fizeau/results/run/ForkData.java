@@ -4,10 +4,10 @@ import io.fizeau.results.stats.Summary;
 import java.util.List;
 
 /**
- * What one fork measured for one metric, iteration by iteration: either one number each, or (in SampleTime) all samples.
+ * The per-iteration data of one metric in one fork.
  *
- * @param iterations one value per measured iteration, in order: the number JMH wrote, or the median of its samples.
- * @param samples the samples per iteration where JMH wrote a histogram, otherwise empty.
+ * @param iterations one value per measurement iteration: JMH's score, or the median of the iteration's samples.
+ * @param samples the samples of each iteration if JMH wrote histograms (SampleTime), otherwise empty.
  */
 public record ForkData(List<Double> iterations, List<Samples> samples) {
     static ForkData ofValues(final List<Double> iterations) {
@@ -18,24 +18,24 @@ public record ForkData(List<Double> iterations, List<Samples> samples) {
         return new ForkData(samples.stream().map(s -> s.percentile(50)).toList(), samples);
     }
 
-    /** {@return all samples of the fork; none where JMH wrote one number per iteration} */
+    /** Returns the samples of all iterations; empty if JMH wrote no histograms. */
     public Samples merged() {
         return Samples.merge(samples);
     }
 
-    /** {@return the median over the iterations that are numbers (the mean of the middle two if even), NaN if none is} */
+    /** Returns the median of the finite iteration values, or NaN if there are none. */
     public double median() {
         return Summary.of(iterations.stream().mapToDouble(Double::doubleValue).toArray())
                 .median();
     }
 
     /**
-     * How much the second half of the fork differs from the first: the median of the later half of the iterations over that of
-     * the earlier half. Of an odd number the middle one is left out.
+     * Returns the median of the second half of the iterations divided by that of the first half. With an odd count, the
+     * middle iteration is ignored.
      *
-     * @return 1 if nothing changed, NaN if a half holds no usable number.
+     * @return 1 if there is no drift; NaN if a half has no usable value.
      */
-    public double secondHalfOverFirst() {
+    public double driftRatio() {
         final int half = iterations.size() / 2;
         final double first = ofValues(iterations.subList(0, half)).median();
         final double second = ofValues(iterations.subList(iterations.size() - half, iterations.size()))

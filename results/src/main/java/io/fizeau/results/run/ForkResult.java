@@ -1,19 +1,17 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.run.JmhResult.Metric;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * One fork of a row, with what it measured if it did.
+ * One fork of a row and its results.
  *
- * @param entry what the manifest says about it; its {@code ok} is false too when the fork's file could not be used.
- * @param result what JMH wrote, empty for a failed fork.
- * @param noise what disturbed it.
- * @param position which fork of {@code result} this is: 0 in a run folder, where each file holds one.
- * @param latencies every message that the fork recorded; none outside of a run folder.
- * @param slicedMedianNs the p50 of a time-sliced fork, without the changes of host speed that its group shared; else NaN.
+ * @param entry the manifest entry; {@code ok} is also false if the result file is unusable.
+ * @param result JMH's result; empty for a failed fork.
+ * @param noise the host noise during the fork.
+ * @param position the index of this fork in {@code result}; 0 in a run folder, where each file holds one fork.
+ * @param latencies the recorded histograms; available only in a run folder.
+ * @param slicedMedianNs the p50 of a time-sliced fork, adjusted for host speed changes common to its group; otherwise
+ *     NaN.
  */
 public record ForkResult(
         ForkEntry entry,
@@ -22,7 +20,7 @@ public record ForkResult(
         int position,
         RecordedLatencies latencies,
         double slicedMedianNs) {
-    /** A fork without histogram logs. */
+    /** Creates a fork without histogram logs. */
     public ForkResult(
             final ForkEntry entry, final Optional<JmhResult> result, final ForkNoise noise, final int position) {
         this(entry, result, noise, position, RecordedLatencies.NONE, Double.NaN);
@@ -32,58 +30,32 @@ public record ForkResult(
         return new ForkResult(entry, result, noise, position, latencies, medianNs);
     }
 
-    /** {@return the primary metric of this fork; empty for a failed fork} */
+    /** Returns the data of the primary result; empty for a failed fork. */
     public Optional<ForkData> primary() {
         return result.flatMap(r -> data(r.primary()));
     }
 
-    /** {@return what was noted of this fork under a name; empty if nothing was} */
+    /** Returns a note of this fork, or an empty string if it is absent. */
     public String note(final String name) {
         return entry.notes().getOrDefault(name, "");
     }
 
-    /** {@return all samples of the primary metric; none where JMH wrote one number per iteration} */
+    /** Returns all samples of the primary result; empty if JMH wrote no histograms. */
     public Samples samples() {
         return primary().map(ForkData::merged).orElse(Samples.NONE);
     }
 
-    /** {@return how many iterations were measured; 0 for a failed fork} */
+    /** Returns the number of measurement iterations; 0 for a failed fork. */
     public int iterations() {
         return primary().map(data -> data.iterations().size()).orElse(0);
     }
 
-    /**
-     * {@return what this fork measured; empty for a failed fork or where there is no such metric}
-     *
-     * @param label of a secondary metric.
-     */
+    /** Returns the data of a secondary result; empty if it is absent or the fork failed. */
     public Optional<ForkData> secondary(final String label) {
         return result.flatMap(r -> r.secondary(label)).flatMap(this::data);
     }
 
-    private Optional<ForkData> data(final Metric metric) {
+    private Optional<ForkData> data(final JmhMetric metric) {
         return position < metric.forks().size() ? Optional.of(metric.forks().get(position)) : Optional.empty();
-    }
-
-    /**
-     * What disturbed a fork, iteration by iteration, as {@code noise.json} has it. What could not be read on that platform is absent,
-     * which is not the same as zero.
-     *
-     * @param iterations in the order run; empty if the fork told nothing.
-     */
-    public record ForkNoise(List<Iteration> iterations) {
-        /** A fork that told nothing. */
-        public static final ForkNoise NONE = new ForkNoise(List.of());
-
-        /**
-         * One iteration.
-         *
-         * @param durationMs the time between the edges at which everything was read, in milliseconds.
-         * @param fork figures of the measuring process by name: times in milliseconds, else numbers.
-         * @param server the same of the server's process; empty if it had none of its own.
-         * @param host the same of the machine.
-         */
-        public record Iteration(
-                double durationMs, Map<String, Double> fork, Map<String, Double> server, Map<String, Double> host) {}
     }
 }

@@ -11,47 +11,37 @@ import java.util.zip.InflaterInputStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * A histogram log of one fork, read as a whole: the sum of its intervals, which are the measured iterations. A log that is cut short
- * gives nothing, because the sum of what is left would be another distribution.
+ * Reads the histogram log of one fork and sums its intervals, which are the measurement iterations. A truncated log is
+ * rejected, because the remaining intervals would give a different distribution.
  */
 public final class HistogramLog {
-    /** As many digits as the recorder keeps; the sum takes any value that its parts hold. */
-    static final int DIGITS = 3;
+    /** The precision of the recorder. */
+    static final int SIGNIFICANT_DIGITS = 3;
 
     // HdrHistogram's V2 encoding: a cookie and a length, then the deflated header and counts.
     private static final int ENVELOPE_BYTES = 8;
     private static final int HEADER_BYTES = 16;
     private static final int V2_COOKIE = 0x1c849313;
-    /** Covers the whole range of {@code long} at {@link #DIGITS}, with nine bytes per count. */
+    /** Covers the whole range of {@code long} at {@link #SIGNIFICANT_DIGITS}, with nine bytes per count. */
     private static final int MAX_PAYLOAD_BYTES = 1 << 19;
     /** Far above any real count, and low enough that sums do not overflow in practice. */
     private static final long MAX_COUNT = 1L << 48;
 
     private HistogramLog() {}
 
-    /** A log that cannot be used; the message says what is wrong with it, without the name of the file. */
-    public static final class BrokenLogException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        BrokenLogException(final String wrong) {
-            super(wrong);
-        }
-    }
-
     /**
-     * {@return all its intervals together, in nanoseconds}
+     * Returns the sum of all intervals, in nanoseconds.
      *
-     * @param file the log.
-     * @param benchmark the full name of what it must be of, as its first line says.
-     * @param iterations how many intervals it must have, 0 if that is unknown.
-     * @throws BrokenLogException if it cannot be used.
+     * @param benchmark the fully qualified name expected in the first line.
+     * @param iterations the min number of intervals; 0 if unknown.
+     * @throws CorruptLogException if the log is unusable.
      */
-    static Histogram read(final RunFile file, final String benchmark, final int iterations) throws BrokenLogException {
+    static Histogram read(final RunFile file, final String benchmark, final int iterations) throws CorruptLogException {
         final byte[] bytes;
         try {
             bytes = file.readAllBytes();
         } catch (final IOException e) {
-            throw new BrokenLogException("cannot be read (" + e.getClass().getSimpleName() + ")");
+            throw new CorruptLogException("cannot be read (" + e.getClass().getSimpleName() + ")");
         }
         try {
             return parse(bytes, benchmark, iterations);
@@ -61,21 +51,22 @@ public final class HistogramLog {
     }
 
     private static Histogram parse(final byte[] bytes, final String benchmark, final int iterations)
-            throws BrokenLogException {
+            throws CorruptLogException {
         if (bytes.length == 0) {
-            throw new BrokenLogException("is empty");
+            throw new CorruptLogException("is empty");
         }
         if (bytes[bytes.length - 1] != '\n') {
-            throw new BrokenLogException("is cut short: its last line has no end");
+            throw new CorruptLogException("is truncated: its last line is incomplete");
         }
-        final String head = new String(bytes, 0, Math.min(bytes.length, 1_024), StandardCharsets.UTF_8)
+        final String firstLine = new String(bytes, 0, Math.min(bytes.length, 1_024), StandardCharsets.UTF_8)
                 .lines()
                 .findFirst()
                 .orElse("");
-        if (head.contains("benchmark=") && !head.contains("benchmark=" + benchmark)) {
-            throw new BrokenLogException("is of another benchmark than its fork: " + head);
+        if (firstLine.contains("benchmark=")
+                && !LegacyNames.benchmark(firstLine).contains("benchmark=" + benchmark)) {
+            throw new CorruptLogException("belongs to a different benchmark than its fork: " + firstLine);
         }
-        final Histogram sum = new Histogram(DIGITS);
+        final Histogram sum = new Histogram(SIGNIFICANT_DIGITS);
         int intervals = 0;
         int start = 0;
         for (int end = 0; end < bytes.length; end++) {
@@ -85,18 +76,18 @@ public final class HistogramLog {
                     intervals++;
                     if (end - start > 2 * MAX_PAYLOAD_BYTES
                             || !addInterval(sum, new String(bytes, start, end - start, StandardCharsets.ISO_8859_1))) {
-                        throw new BrokenLogException("interval " + intervals + " cannot be read");
+                        throw new CorruptLogException("interval " + intervals + " cannot be read");
                     }
                 }
                 start = end + 1;
             }
         }
         if (intervals == 0) {
-            throw new BrokenLogException("holds no interval");
+            throw new CorruptLogException("contains no interval");
         }
         if (intervals < iterations) {
-            throw new BrokenLogException(
-                    "is cut short: " + intervals + " intervals, and the fork has " + iterations + " iterations");
+            throw new CorruptLogException(
+                    "is truncated: " + intervals + " intervals, but the fork has " + iterations + " iterations");
         }
         return sum;
     }
@@ -126,7 +117,10 @@ public final class HistogramLog {
             final int payloadBytes = header.getInt();
             final int indexOffset = header.getInt();
             final int digits = header.getInt();
-            return cookie == V2_COOKIE && payloadBytes <= MAX_PAYLOAD_BYTES && indexOffset == 0 && digits <= DIGITS;
+            return cookie == V2_COOKIE
+                    && payloadBytes <= MAX_PAYLOAD_BYTES
+                    && indexOffset == 0
+                    && digits <= SIGNIFICANT_DIGITS;
         }
     }
 }

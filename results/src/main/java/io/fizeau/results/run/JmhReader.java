@@ -2,9 +2,9 @@ package io.fizeau.results.run;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.fizeau.results.run.JmhResult.Metric;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +13,11 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a JSON file that JMH wrote ({@code -rf json}), of any project. The form is that of JMH 1.37; earlier ones that only lack
- * fields are read too. Thread-safe.
+ * Reads a JMH JSON result file ({@code -rf json}) of any project. Supports the format of JMH 1.37 and of earlier
+ * versions that only lack fields. Thread-safe.
  *
- * @implNote A run folder of 200 rows holds some 150 MB of such files, most of it histograms, so that they are read as a stream and
- *     never as a tree; the benchmark of {@code docs/comparing.md} is the reason.
+ * @implNote Uses the streaming parser, because a run of 200 rows has about 150 MB of these files, mostly histograms.
+ *     See the benchmark in {@code docs/comparing.md}.
  */
 public final class JmhReader {
     // Estimates of the retained heap.
@@ -32,8 +32,10 @@ public final class JmhReader {
     /** Far above any real count, and low enough that sums do not overflow in practice. */
     private static final long MAX_SAMPLE_COUNT = 1L << 40;
 
+    private static final String OWN_BENCHMARKS = "io.fizeau.";
+
     private final RunFile file;
-    private final MemoryBudget budget;
+    private final RunMemoryBudget budget;
 
     private JmhReader(final RunFile file) {
         this.file = file;
@@ -41,21 +43,19 @@ public final class JmhReader {
     }
 
     /**
-     * {@return its results in the order of the file, at least one}
+     * Returns the results in file order; never empty.
      *
-     * @param file what JMH wrote.
-     *
-     * @throws ResultsException if the file cannot be read, is no JSON, or no JMH result.
+     * @throws ResultsException if the file is unreadable, not JSON, or not a JMH result.
      */
     public static List<JmhResult> read(final RunFile file) {
-        // What is wrong with the JSON is said before what is wrong with its content.
+        // Syntax errors are reported before content errors.
         final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).results(json));
         if (results.isEmpty()) {
             throw new ResultsException(file, "is not a JMH result: a JSON array was expected");
         }
         if (results.get().isEmpty()) {
             throw new ResultsException(
-                    file, "holds no result: an empty JSON array, as JMH writes when every benchmark failed");
+                    file, "contains no result: JMH writes an empty JSON array if every benchmark failed");
         }
         return List.copyOf(results.get());
     }
@@ -66,7 +66,7 @@ public final class JmhReader {
             return Optional.empty();
         }
         final List<JmhResult> results = new ArrayList<>();
-        // Several files of JMH written one after the other into one are several arrays.
+        // Concatenated JMH files yield several top-level arrays.
         while (json.currentToken() == JsonToken.START_ARRAY) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 results.add(result(results.size(), json));
@@ -76,8 +76,8 @@ public final class JmhReader {
         if (json.currentToken() != null) {
             throw new ResultsException(
                     file,
-                    "is not a JMH result: after the JSON array, line "
-                            + json.currentTokenLocation().getLineNr() + " holds something else");
+                    "is not a JMH result: unexpected content in line "
+                            + json.currentTokenLocation().getLineNr() + ", after the JSON array");
         }
         return Optional.of(results);
     }
@@ -91,8 +91,8 @@ public final class JmhReader {
         String jvmArgs = "";
         int threads = 1;
         Map<String, String> params = Map.of();
-        Metric primary = null;
-        final Map<String, Metric> secondary = new HashMap<>();
+        JmhMetric primary = null;
+        final Map<String, JmhMetric> secondary = new HashMap<>();
         final Map<String, String> iterationSettings = new HashMap<>();
         for (String field = firstField(json); field != null; field = json.nextFieldName()) {
             json.nextToken();
@@ -103,9 +103,9 @@ public final class JmhReader {
                 case "vmName" -> vmName = text(json);
                 case "jvmArgs" -> jvmArgs = jvmOptions(json);
                 case "warmupIterations", "measurementIterations" ->
-                    iterationSettings.put(field, Long.toString(whole(json, 0)));
+                    iterationSettings.put(field, Long.toString(longValue(json, 0)));
                 case "warmupTime", "measurementTime" -> iterationSettings.put(field, text(json));
-                case "threads" -> threads = (int) whole(json, 1);
+                case "threads" -> threads = (int) longValue(json, 1);
                 case "params" -> params = JsonFile.textMap(JsonFile.tree(json, budget));
                 case "primaryMetric" -> {
                     primary = json.isExpectedStartObjectToken() ? metric(json) : null;
@@ -118,6 +118,13 @@ public final class JmhReader {
         if (benchmark.isEmpty() || primary == null) {
             throw new ResultsException(
                     file, "is not a JMH result: entry " + index + " lacks \"benchmark\" or \"primaryMetric\"");
+        }
+        if (benchmark.startsWith(OWN_BENCHMARKS)) {
+            benchmark = LegacyNames.benchmark(benchmark);
+            params = Collections.unmodifiableMap(LegacyNames.params(params));
+            final Map<String, JmhMetric> written = Map.copyOf(secondary);
+            secondary.clear();
+            written.forEach((label, metric) -> secondary.put(LegacyNames.metric(label), metric));
         }
         return new JmhResult(
                 benchmark,
@@ -135,10 +142,10 @@ public final class JmhReader {
                 Map.copyOf(iterationSettings));
     }
 
-    /** System properties may name temporary files, which are others in each fork. */
+    /** Keeps only the -X options, because system properties may name temporary files that differ between forks. */
     private String jvmOptions(final JsonParser json) throws IOException {
         final StringJoiner options = new StringJoiner(" ");
-        elements(json, () -> {
+        forEachElement(json, () -> {
             final String option = text(json);
             if (option.startsWith("-X")) {
                 options.add(option);
@@ -147,15 +154,15 @@ public final class JmhReader {
         return options.toString();
     }
 
-    private void secondary(final JsonParser json, final Map<String, Metric> metrics) throws IOException {
+    private void secondary(final JsonParser json, final Map<String, JmhMetric> metrics) throws IOException {
         for (String label = firstField(json); label != null; label = json.nextFieldName()) {
             json.nextToken();
             budget.reserve(METRIC_BYTES + label.length());
-            metrics.put(JmhResult.label(label), metric(json));
+            metrics.put(JmhResult.normalizeLabel(label), metric(json));
         }
     }
 
-    private Metric metric(final JsonParser json) throws IOException {
+    private JmhMetric metric(final JsonParser json) throws IOException {
         double score = Double.NaN;
         double scoreError = Double.NaN;
         double median = Double.NaN;
@@ -168,13 +175,13 @@ public final class JmhReader {
                 case "score" -> score = number(json);
                 case "scoreError" -> scoreError = number(json);
                 case "scorePercentiles" -> median = median(json);
-                case "scoreUnit" -> unit = text(json);
-                case "rawData" -> elements(json, () -> values.add(fork(json)));
-                case "rawDataHistogram" -> elements(json, () -> histograms.add(forkOfSamples(json)));
+                case "scoreUnit" -> unit = LegacyNames.value("unit", text(json));
+                case "rawData" -> forEachElement(json, () -> values.add(fork(json)));
+                case "rawDataHistogram" -> forEachElement(json, () -> histograms.add(forkOfSamples(json)));
                 default -> json.skipChildren();
             }
         }
-        return new Metric(score, scoreError, median, unit, histograms.isEmpty() ? values : histograms);
+        return new JmhMetric(score, scoreError, median, unit, histograms.isEmpty() ? values : histograms);
     }
 
     private static double median(final JsonParser json) throws IOException {
@@ -192,17 +199,17 @@ public final class JmhReader {
 
     private ForkData fork(final JsonParser json) throws IOException {
         final List<Double> iterations = new ArrayList<>();
-        elements(json, () -> iterations.add(number(json)));
+        forEachElement(json, () -> iterations.add(number(json)));
         return ForkData.ofValues(iterations);
     }
 
     private ForkData forkOfSamples(final JsonParser json) throws IOException {
         final List<Samples> iterations = new ArrayList<>();
-        elements(json, () -> iterations.add(samples(json)));
+        forEachElement(json, () -> iterations.add(samples(json)));
         return ForkData.ofSamples(iterations);
     }
 
-    /** Each pair is a value and how often it was seen. Written out: a run folder has millions of them. */
+    /** Reads (value, count) pairs. The loop is inlined by hand, because a run has millions of them. */
     private Samples samples(final JsonParser json) throws IOException {
         budget.reserve(ARRAY_BYTES);
         final Samples.Builder samples = new Samples.Builder();
@@ -218,10 +225,10 @@ public final class JmhReader {
             }
             double value = Double.NaN;
             long count = 0;
-            for (int at = 0; json.nextToken() != JsonToken.END_ARRAY; at++) {
-                switch (at) {
+            for (int position = 0; json.nextToken() != JsonToken.END_ARRAY; position++) {
+                switch (position) {
                     case 0 -> value = number(json);
-                    case 1 -> count = whole(json, 0);
+                    case 1 -> count = longValue(json, 0);
                     default -> json.skipChildren();
                 }
             }
@@ -237,7 +244,7 @@ public final class JmhReader {
         return samples.build();
     }
 
-    /** The name of the first field of an object; null if it has none, and of what is no object. */
+    /** Returns the first field name, or null if the value is an empty object or not an object. */
     private static @Nullable String firstField(final JsonParser json) throws IOException {
         if (json.isExpectedStartObjectToken()) {
             return json.nextFieldName();
@@ -246,41 +253,41 @@ public final class JmhReader {
         return null;
     }
 
-    /** What is done with one element of an array: it takes the whole of the element. */
+    /** Consumes one complete array element. */
     @FunctionalInterface
-    private interface Element {
+    private interface ElementReader {
         void read() throws IOException;
     }
 
-    /** What is no array has no elements. */
-    private void elements(final JsonParser json, final Element element) throws IOException {
+    /** Reads each element of an array, and skips any other value. */
+    private void forEachElement(final JsonParser json, final ElementReader elementReader) throws IOException {
         budget.reserve(ARRAY_BYTES);
         if (json.isExpectedStartArrayToken()) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
                 budget.reserve(ELEMENT_BYTES);
-                element.read();
+                elementReader.read();
             }
         } else {
             json.skipChildren();
         }
     }
 
-    /** Numbers and booleans are text too; anything else is an empty string. */
+    /** Returns a scalar as text, or an empty string for any other value. */
     private String text(final JsonParser json) throws IOException {
         json.skipChildren();
         budget.reserve(json.getTextLength());
         return json.currentToken().isScalarValue() && json.currentToken() != JsonToken.VALUE_NULL ? json.getText() : "";
     }
 
-    private static long whole(final JsonParser json, final long absent) throws IOException {
+    private static long longValue(final JsonParser json, final long defaultValue) throws IOException {
         json.skipChildren();
-        return json.getValueAsLong(absent);
+        return json.getValueAsLong(defaultValue);
     }
 
     private static double number(final JsonParser json) throws IOException {
         return switch (json.currentToken()) {
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getDoubleValue();
-            case VALUE_STRING -> JsonFile.numberNamed(json.getText());
+            case VALUE_STRING -> JsonFile.parseNonFinite(json.getText());
             default -> {
                 json.skipChildren();
                 yield Double.NaN;

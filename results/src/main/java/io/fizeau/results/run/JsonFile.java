@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a JSON file, and turns each way in which it can be broken into one line. */
+/** Reads JSON files and reports each failure as a one-line {@link ResultsException}. */
 final class JsonFile {
     /** Limits what an untrusted file can demand. */
     private static final JsonFactory PARSERS = JsonFactory.builder()
@@ -49,9 +49,9 @@ final class JsonFile {
 
     private JsonFile() {}
 
-    /** What is made of a file, from before its first token to its last. */
+    /** Consumes a whole document, starting before its first token. */
     @FunctionalInterface
-    interface Reading<T> {
+    interface JsonContentReader<T> {
         T read(JsonParser json) throws IOException;
     }
 
@@ -60,7 +60,7 @@ final class JsonFile {
     }
 
     /** Reads a value as a tree, and charges each node to the budget before it is created. */
-    static JsonNode tree(final JsonParser json, final MemoryBudget budget) throws IOException {
+    static JsonNode tree(final JsonParser json, final RunMemoryBudget budget) throws IOException {
         final JsonNode tree = Json.MAPPER.readTree(new JsonParserDelegate(json) {
             @Override
             public @Nullable JsonToken nextToken() throws IOException {
@@ -75,22 +75,22 @@ final class JsonFile {
     }
 
     /**
-     * The content of a file that names its schema: {@code name/major} or {@code name/major.minor}. A minor version adds fields, which
-     * whoever does not know them passes over; another major version would be misread, and throws.
+     * Reads a file with a schema of the form {@code name/major} or {@code name/major.minor}. Any minor version is
+     * accepted, because it only adds fields. Another major version throws a {@link ResultsException}.
      */
-    static JsonNode read(final RunFile file, final String known) {
+    static JsonNode read(final RunFile file, final String expectedSchema) {
         final JsonNode root = read(file);
         final String schema = text(root, "schema");
-        if (!schema.matches(Pattern.quote(known) + "(\\.\\d+)?")) {
+        if (!schema.matches(Pattern.quote(expectedSchema) + "(\\.\\d+)?")) {
             throw new ResultsException(
                     file,
                     (schema.isEmpty() ? "names no schema" : "has schema \"" + schema + "\"") + "; this version reads \""
-                            + known + "\"");
+                            + expectedSchema + "\"");
         }
         return root;
     }
 
-    static <T> T parse(final RunFile file, final Reading<T> reading) {
+    static <T> T parse(final RunFile file, final JsonContentReader<T> reader) {
         byte[] content = {};
         try (InputStream in = file.open()) {
             content = in.readNBytes(HEAD_BYTES);
@@ -99,33 +99,33 @@ final class JsonFile {
             }
             try (JsonParser json =
                     PARSERS.createParser(new SequenceInputStream(new ByteArrayInputStream(content), in))) {
-                final T read = reading.read(json);
+                final T value = reader.read(json);
                 if (json.nextToken() != null) {
                     throw new ResultsException(
                             file,
-                            "holds several JSON documents and should hold one: the second begins in line "
+                            "contains more than one JSON document: the second starts in line "
                                     + json.currentTokenLocation().getLineNr());
                 }
-                return read;
+                return value;
             }
         } catch (final NoSuchFileException e) {
-            throw new ResultsException(file, "there is no such file", e);
+            throw new ResultsException(file, "no such file", e);
         } catch (final JsonEOFException e) {
-            throw new ResultsException(file, "is half a file: it ends inside the JSON, at line " + line(e), e);
+            throw new ResultsException(file, "is truncated: the JSON ends unexpectedly in line " + line(e), e);
         } catch (final JsonProcessingException e) {
             throw new ResultsException(
-                    file, isText(content) ? "is not JSON: line " + line(e) + " cannot be read" : notText(file), e);
+                    file, isText(content) ? "is not JSON: syntax error in line " + line(e) : notTextMessage(file), e);
         } catch (final CharConversionException e) {
-            throw new ResultsException(file, notText(file), e);
+            throw new ResultsException(file, notTextMessage(file), e);
         } catch (final IOException e) {
             throw new ResultsException(file, "cannot be read (" + e.getClass().getSimpleName() + ")", e);
         }
     }
 
-    private static String notText(final RunFile file) {
+    private static String notTextMessage(final RunFile file) {
         return file.name().endsWith(".json")
-                ? "is not JSON: it is not text in UTF-8"
-                : "is neither JSON nor a file named *.zip; if it is an archive, unpack it and name the folder";
+                ? "is not JSON: it is not UTF-8 text"
+                : "is neither JSON nor a *.zip file; if it is an archive, unpack it and specify the run folder";
     }
 
     private static boolean isBlank(final byte[] content) {
@@ -148,20 +148,20 @@ final class JsonFile {
         return e.getLocation() == null ? 1 : e.getLocation().getLineNr();
     }
 
-    /** The text of a field, or an empty string where there is none. Numbers and booleans are text too. */
+    /** Returns a scalar field as text, or an empty string if it is absent. */
     static String text(final JsonNode node, final String field) {
         return node.path(field).asText("");
     }
 
-    static int integer(final JsonNode node, final String field, final int absent) {
-        return node.path(field).asInt(absent);
+    static int integer(final JsonNode node, final String field, final int defaultValue) {
+        return node.path(field).asInt(defaultValue);
     }
 
-    static boolean flag(final JsonNode node, final String field, final boolean absent) {
-        return node.path(field).asBoolean(absent);
+    static boolean flag(final JsonNode node, final String field, final boolean defaultValue) {
+        return node.path(field).asBoolean(defaultValue);
     }
 
-    /** NaN where the field is absent or no number. */
+    /** Returns a numeric field, or NaN if it is absent or not a number. */
     static double number(final JsonNode node, final String field) {
         return number(node.path(field));
     }
@@ -173,11 +173,11 @@ final class JsonFile {
         if (node.isNumber()) {
             return node.doubleValue();
         }
-        return numberNamed(node.asText());
+        return parseNonFinite(node.asText());
     }
 
-    /** JMH writes what JSON cannot say as the strings NaN, +INF and -INF. */
-    static double numberNamed(final String text) {
+    /** Parses the strings NaN, +INF and -INF, which JMH writes for non-finite numbers. */
+    static double parseNonFinite(final String text) {
         return switch (text) {
             case "+INF", "INF", "Infinity" -> Double.POSITIVE_INFINITY;
             case "-INF", "-Infinity" -> Double.NEGATIVE_INFINITY;

@@ -21,15 +21,15 @@ public record JvmDescription(String version, String collector, List<String> opti
 
     /** Reads the {@code jvm} or {@code server} entry of a manifest or a variant. */
     public static JvmDescription of(final Map<String, String> jvm) {
-        final String collector = known(jvm, "collector");
+        final String collector = valueOrEmpty(jvm, "collector");
         return new JvmDescription(
-                known(jvm, "javaVersion"),
+                valueOrEmpty(jvm, "javaVersion"),
                 switch (collector) {
                     case "Z" -> "ZGC";
                     case "Serial", "Parallel" -> collector + " GC";
                     default -> collector;
                 },
-                Arrays.stream(known(jvm, "arguments").split(" ", -1))
+                Arrays.stream(valueOrEmpty(jvm, "arguments").split(" ", -1))
                         .filter(option -> !HARNESS_OPTION.matcher(option).matches())
                         .toList());
     }
@@ -41,10 +41,11 @@ public record JvmDescription(String version, String collector, List<String> opti
 
     /** Returns a text such as {@code JDK 21.0.2, ZGC, -XX:+UseZGC}; empty if nothing is known. */
     public String text() {
-        return Document.joined(", ", version.isEmpty() ? "" : "JDK " + version, collector, String.join(" ", options));
+        return Document.joinNonEmpty(
+                ", ", version.isEmpty() ? "" : "JDK " + version, collector, String.join(" ", options));
     }
 
-    private static String known(final Map<String, String> jvm, final String name) {
+    private static String valueOrEmpty(final Map<String, String> jvm, final String name) {
         final String value = jvm.getOrDefault(name, "").strip();
         return value.startsWith("unavailable") ? "" : value;
     }

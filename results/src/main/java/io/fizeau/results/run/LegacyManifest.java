@@ -18,13 +18,13 @@ final class LegacyManifest {
 
     /** The order in which the benchmarks declared these values when manifests did not record it. */
     private static final Map<String, List<String>> DECLARED_ORDER = Map.of(
-            "policy", List.of("random", "round-robin", "least-outstanding", "two-choices", "hedged", "tied"),
-            "codec", List.of("by-hand", "sbe", "protobuf", "json", "kryo", "java"),
+            "policy", List.of("random", "round-robin", "least-outstanding", "two-choices", "hbracketd", "tied"),
+            "codec", List.of("hand-written", "sbe", "protobuf", "json", "kryo", "java"),
             "fault",
                     List.of(
                             "none",
                             "leader-stops",
-                            "leader-cut-off",
+                            "leader-partitioned",
                             "leader-slow",
                             "follower-stops",
                             "follower-slow"));
@@ -33,6 +33,7 @@ final class LegacyManifest {
 
     /** Modifies the tree in place. Fields that are present stay unchanged. */
     static void upgrade(final JsonNode manifest) {
+        LegacyNames.upgrade(manifest);
         addImpairParams(manifest);
         if (manifest instanceof ObjectNode root && !root.has("order") && !root.has("baseline")) {
             final ObjectNode order = root.putObject("order");
@@ -46,9 +47,9 @@ final class LegacyManifest {
                         verdict.equals("ok") ? "OK" : verdict.startsWith("the delay ") ? "DELAY_INACCURATE" : "FAILED");
             }
         }
-        for (final JsonNode node : manifest.path("sweep").path("edges")) {
-            if (node instanceof ObjectNode edge && !edge.has("generatorLimited")) {
-                edge.put("generatorLimited", text(edge, "why").startsWith("the generator"));
+        for (final JsonNode node : manifest.path("sweep").path("brackets")) {
+            if (node instanceof ObjectNode bracket && !bracket.has("generatorLimited")) {
+                bracket.put("generatorLimited", text(bracket, "reason").startsWith("the generator"));
             }
         }
     }
@@ -58,20 +59,20 @@ final class LegacyManifest {
      * with the seed of the round appended.
      */
     private static void addImpairParams(final JsonNode manifest) {
-        final String ofRun = text(manifest, IMPAIRMENT).replaceFirst(" over \\S+$", "");
-        final Map<List<JsonNode>, String> ofRows = new HashMap<>();
+        final String runImpairment = text(manifest, IMPAIRMENT).replaceFirst(" over \\S+$", "");
+        final Map<List<JsonNode>, String> rowImpairments = new HashMap<>();
         for (final JsonNode fork : manifest.path("forks")) {
-            final String noted = text(fork.path("notes"), IMPAIRMENT);
-            if (!noted.isEmpty()) {
-                ofRows.putIfAbsent(row(fork), noted.replaceFirst(":seed=-?\\d+", ""));
+            final String forkImpairment = text(fork.path("notes"), IMPAIRMENT);
+            if (!forkImpairment.isEmpty()) {
+                rowImpairments.putIfAbsent(row(fork), forkImpairment.replaceFirst(":seed=-?\\d+", ""));
             }
         }
         final boolean hasParams = manifest.path("forks")
                 .valueStream()
                 .anyMatch(fork -> fork.path("params").has(IMPAIR));
-        final String fallback = hasParams || ofRun.contains(", ") ? "" : ofRun;
+        final String fallback = hasParams || runImpairment.contains(", ") ? "" : runImpairment;
         for (final JsonNode fork : manifest.path("forks")) {
-            final String impairment = ofRows.getOrDefault(row(fork), fallback);
+            final String impairment = rowImpairments.getOrDefault(row(fork), fallback);
             if (fork.path("params") instanceof ObjectNode params
                     && !params.has(IMPAIR)
                     && !impairment.isEmpty()

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Turns {@code manifest.json} into a {@link Manifest}. Lenient about what is absent, strict about the schema. */
+/** Converts {@code manifest.json} to a {@link Manifest}. Tolerates absent fields. */
 final class ManifestReader {
 
     private ManifestReader() {}
@@ -35,7 +35,7 @@ final class ManifestReader {
                 suites(root.path("suites"), files));
     }
 
-    /** What is known about a run whose manifest is not there. */
+    /** Returns a placeholder for a run without a manifest. */
     static Manifest absent(final String label, final String reason) {
         return manifest(MissingNode.getInstance(), label, reason.isEmpty(), reason, List.of());
     }
@@ -58,17 +58,17 @@ final class ManifestReader {
                 textMap(root.path("build")),
                 textMap(root.path("host")),
                 textMap(root.path("jvm")),
-                new Manifest.Rounds(
+                new RoundCounts(
                         integer(root.path("rounds"), "planned", 0), integer(root.path("rounds"), "finished", 0)),
                 root.path("transports")
                         .valueStream()
                         .map(ManifestReader::transport)
                         .toList(),
-                root.path("leftOut")
+                root.path("skipped")
                         .valueStream()
-                        .map(node -> new Manifest.LeftOut(text(node, "spec"), text(node, "reason")))
+                        .map(node -> new SkippedTransport(text(node, "spec"), text(node, "reason")))
                         .toList(),
-                new Manifest.Probes(
+                new HostProbeResults(
                         number(root.path("probes"), "clockCostNs"),
                         number(root.path("probes"), "clockTickNs"),
                         number(root.path("probes"), "unixSocketRttNsBefore"),
@@ -112,29 +112,31 @@ final class ManifestReader {
                         .toList());
     }
 
-    private static TransportEntry transport(final JsonNode node) {
-        final String regime = text(node, "regime");
-        final String verdict = text(node.path("kit"), "verdict");
-        return new TransportEntry(
+    private static ManifestTransport transport(final JsonNode node) {
+        final String waitStrategy = text(node, "waitStrategy");
+        final String verdict = text(node.path("tck"), "verdict");
+        return new ManifestTransport(
                 text(node, "spec"),
                 text(node, "name"),
                 texts(node.path("guarantees")),
-                regime.isEmpty() ? "spinning" : regime,
-                flag(node, "competes", true),
+                waitStrategy.isEmpty() ? "spinning" : waitStrategy,
+                flag(node, "crossProcess", true),
                 flag(node, "datagrams", isNamedUdp(text(node, "name"))),
                 flag(node, "available", true),
                 text(node, "reason"),
-                new TransportEntry.Kit(verdict.isEmpty() ? "NOT_RUN" : verdict, text(node.path("kit"), "detail")),
+                new TckOutcome(verdict.isEmpty() ? "NOT_RUN" : verdict, text(node.path("tck"), "detail")),
                 integer(node, "maxMessageBytes", 0),
-                text(node, "bare"));
+                text(node, "baseSpec"));
     }
 
-    /** How runs were read before their manifest said it. */
+    /** The fallback for manifests that predate the {@code datagrams} field. */
     private static boolean isNamedUdp(final String transport) {
         return List.of(transport.split("-", -1)).contains("udp");
     }
 
-    /** A suite that a newer version describes otherwise is left out: its rows then appear among the other rows. */
+    /**
+     * Skips suites that cannot be parsed, such as those of a newer version. Their rows are treated as having no suite.
+     */
     private static List<Suite> suites(final JsonNode array, final RunFiles files) {
         final List<Suite> suites = new ArrayList<>();
         for (final JsonNode node : array) {
@@ -152,39 +154,40 @@ final class ManifestReader {
         return List.copyOf(suites);
     }
 
-    private static Optional<Stopping> stopping(final JsonNode node) {
-        final Stopping.State state = Stream.of(Stopping.State.values())
+    private static Optional<StoppingStatus> stopping(final JsonNode node) {
+        final StoppingState state = Stream.of(StoppingState.values())
                 .filter(each -> each.name().equals(text(node, "state")))
                 .findFirst()
-                .orElse(Stopping.State.RUNNING);
+                .orElse(StoppingState.RUNNING);
         return node.isObject()
-                ? Optional.of(new Stopping(number(node, "precision"), integer(node, "timeLimitSeconds", 0), state))
+                ? Optional.of(
+                        new StoppingStatus(number(node, "precision"), integer(node, "timeLimitSeconds", 0), state))
                 : Optional.empty();
     }
 
-    private static Optional<Manifest.Sweep> sweep(final JsonNode node) {
+    private static Optional<SweepResult> sweep(final JsonNode node) {
         if (!node.isObject()) {
             return Optional.empty();
         }
-        final List<Manifest.Edge> edges = node.path("edges")
+        final List<SweepBracket> brackets = node.path("brackets")
                 .valueStream()
-                .map(edge -> new Manifest.Edge(
-                        textMap(edge.path("params")),
-                        number(edge, "heldPerSecond"),
-                        number(edge, "failedPerSecond"),
-                        text(edge, "state"),
-                        text(edge, "why"),
-                        flag(edge, "generatorLimited", false),
-                        integer(edge, "part", 0)))
+                .map(bracket -> new SweepBracket(
+                        textMap(bracket.path("params")),
+                        number(bracket, "sustainedPerSecond"),
+                        number(bracket, "failedPerSecond"),
+                        text(bracket, "state"),
+                        text(bracket, "reason"),
+                        flag(bracket, "generatorLimited", false),
+                        integer(bracket, "part", 0)))
                 .toList();
-        return Optional.of(new Manifest.Sweep(
-                texts(node.path("slo")), number(node, "precision"), integer(node, "repeats", 0), edges));
+        return Optional.of(new SweepResult(
+                texts(node.path("slo")), number(node, "precision"), integer(node, "repeats", 0), brackets));
     }
 
-    private static Optional<Manifest.Interleaved> interleaved(final JsonNode node) {
+    private static Optional<InterleavedPair> interleaved(final JsonNode node) {
         return text(node, "id").isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Manifest.Interleaved(text(node, "id"), text(node, "side"), text(node, "other")));
+                : Optional.of(new InterleavedPair(text(node, "id"), text(node, "side"), text(node, "other")));
     }
 
     private static List<ForkEntry> forks(final JsonNode array) {

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
  * @param topology {@code LOOPBACK} or {@code NETWORK}.
  * @param hosts the client's and the server's; empty on loopback and with a server that the user started.
  */
-public record Network(String topology, List<Host> hosts) {
+public record Network(String topology, List<NetworkHost> hosts) {
     /** Client and server share a host. An emulated link may lie between them. */
     public static final Network LOOPBACK = new Network("LOOPBACK", List.of());
 
-    /** A host by its name for ssh and its address in the measured network, which may be empty. */
-    public record Host(String name, String address) {
+    /** A host with its SSH name and its address in the measured network, which may be empty. */
+    public record NetworkHost(String name, String address) {
         /** Returns the form that {@code --hosts} accepts. */
         @Override
         public String toString() {
@@ -27,11 +27,11 @@ public record Network(String topology, List<Host> hosts) {
     /** Returns the network of a run; loopback if the manifest does not state a topology. */
     public static Network of(final Manifest manifest) {
         // Each note starts with "NAME ADDRESS,".
-        final List<Host> hosts = Stream.of("network.client", "network.server")
+        final List<NetworkHost> hosts = Stream.of("network.client", "network.server")
                 .map(role -> manifest.probes().notes().getOrDefault(role, ""))
                 .filter(note -> !note.isEmpty())
                 .map(note -> note.split(",", 2)[0].split(" ", 2))
-                .map(fields -> new Host(fields[0], fields.length > 1 ? fields[1] : ""))
+                .map(fields -> new NetworkHost(fields[0], fields.length > 1 ? fields[1] : ""))
                 .toList();
         return manifest.topology().isEmpty() || manifest.topology().equals(LOOPBACK.topology)
                 ? LOOPBACK
@@ -55,6 +55,8 @@ public record Network(String topology, List<Host> hosts) {
     /** Returns the hosts as the value of {@code --hosts}, or the topology if they are unknown. */
     @Override
     public String toString() {
-        return hosts.isEmpty() ? topology : hosts.stream().map(Host::toString).collect(Collectors.joining(","));
+        return hosts.isEmpty()
+                ? topology
+                : hosts.stream().map(NetworkHost::toString).collect(Collectors.joining(","));
     }
 }

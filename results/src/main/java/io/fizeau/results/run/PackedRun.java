@@ -16,24 +16,23 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A run folder in one file, {@code NAME.zip}. Users may name it without {@code .zip}; if there is a folder of that name as well, the name
- * means the folder. Stateless.
+ * A run folder packed into {@code NAME.zip}. Users may omit {@code .zip}; a directory of the same name then takes
+ * precedence. Stateless.
  */
 public final class PackedRun {
     private static final String SUFFIX = ".zip";
-    /** Can be made again from the rest, or is for people who watch a run. */
-    private static final Set<String> LEFT_OUT = Set.of("jmh.log", "report.html", "comparison.html");
+    /** Files that can be regenerated or serve only for monitoring. */
+    private static final Set<String> EXCLUDED_FILES = Set.of("jmh.log", "report.html", "comparison.html");
 
-    private static final String MERGED = "jmh.json";
-    /** The smallest time that a ZIP file can hold: equal runs give equal files. */
-    private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
+    private static final String MERGED_RESULTS = "jmh.json";
+    /** The earliest ZIP timestamp, which makes archives reproducible. */
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
     private PackedRun() {}
 
     /**
-     * {@return the file of a packed run; empty if the name means a folder, another file or nothing}
-     *
-     * @param location what a user named, with or without {@code .zip}.
+     * Resolves a location, with or without {@code .zip}, to a packed run. Returns empty if it is a directory, another
+     * file, or does not exist.
      */
     public static Optional<Path> file(final Path location) {
         final Path name = location.getFileName();
@@ -45,52 +44,49 @@ public final class PackedRun {
     }
 
     /**
-     * {@return the path without {@code .zip} if it names a packed run that can be found so, else the path itself}
-     *
-     * @param location any path.
+     * Strips {@code .zip} from the path of a packed run if the result still resolves to it; otherwise returns the path
+     * unchanged.
      */
     public static Path shortName(final Path location) {
         if (!isPacked(location) || !location.toString().endsWith(SUFFIX)) {
             return location;
         }
         final String name = String.valueOf(location.getFileName());
-        final Path bare = location.resolveSibling(name.substring(0, name.length() - SUFFIX.length()));
-        return name.equals(SUFFIX) || Files.exists(bare) ? location : bare;
+        final Path withoutSuffix = location.resolveSibling(name.substring(0, name.length() - SUFFIX.length()));
+        return name.equals(SUFFIX) || Files.exists(withoutSuffix) ? location : withoutSuffix;
     }
 
     /**
-     * Packs a run. Left out are the console log, reports and the merged results, because they can be made again. Equal runs give equal
-     * files.
+     * Packs a run into a reproducible archive, without the console log, reports and merged results.
      *
      * @param run the files to pack; ignored entries such as symlinks are not among them.
-     * @param file gets the packed run, and replaces what is there; must end in {@code .zip}, and its folder must be there.
-     *
-     * @throws IOException if a file cannot be read or written; the file is then as it was before.
+     * @param file the archive to create or replace; it must end in {@code .zip}, and its directory must exist.
+     * @throws IOException if a file cannot be read or written; the archive is then unchanged.
      */
     public static void write(final RunFiles run, final Path file) throws IOException {
         final String name = String.valueOf(file.getFileName());
         if (!name.endsWith(SUFFIX)) {
             throw new ResultsException(file, "the name of a packed run must end in " + SUFFIX);
         }
-        final Path aside =
+        final Path tempFile =
                 file.resolveSibling(name + "." + ProcessHandle.current().pid() + ".part");
         try {
-            try (OutputStream out = Files.newOutputStream(aside, StandardOpenOption.CREATE_NEW);
+            try (OutputStream out = Files.newOutputStream(tempFile, StandardOpenOption.CREATE_NEW);
                     ZipOutputStream zip = new ZipOutputStream(out)) {
                 zip.setLevel(Deflater.BEST_COMPRESSION);
                 pack(run, name.substring(0, name.length() - SUFFIX.length()), zip);
             }
-            OutputFile.publish(aside, file);
+            OutputFile.publish(tempFile, file);
         } finally {
-            Files.deleteIfExists(aside);
+            Files.deleteIfExists(tempFile);
         }
     }
 
-    private static void pack(final RunFiles run, final String top, final ZipOutputStream zip) throws IOException {
+    private static void pack(final RunFiles run, final String rootName, final ZipOutputStream zip) throws IOException {
         for (final RunFile file : run.list("")) {
             if (!isExcluded(run, file.name())) {
-                final ZipEntry entry = new ZipEntry(top + '/' + file.name());
-                entry.setTimeLocal(TIME);
+                final ZipEntry entry = new ZipEntry(rootName + '/' + file.name());
+                entry.setTimeLocal(ENTRY_TIME);
                 zip.putNextEntry(entry);
                 try (InputStream in = file.open()) {
                     in.transferTo(zip);
@@ -101,8 +97,8 @@ public final class PackedRun {
     }
 
     private static boolean isExcluded(final RunFiles run, final String name) {
-        return LEFT_OUT.contains(name)
-                || (name.equals(MERGED) && !run.list("jmh/").isEmpty());
+        return EXCLUDED_FILES.contains(name)
+                || (name.equals(MERGED_RESULTS) && !run.list("jmh/").isEmpty());
     }
 
     private static boolean isPacked(final Path file) {

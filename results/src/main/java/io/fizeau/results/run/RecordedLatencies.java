@@ -1,6 +1,5 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.run.JmhResult.Metric;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,11 +7,10 @@ import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 
 /**
- * Every latency that one fork recorded, out of its histogram logs. A log is read when it is first asked for, because most forks are
- * never asked. Safe for several threads.
+ * The latencies in the histogram logs of one fork. Logs are read lazily, because most are never needed. Thread-safe.
  */
 public final class RecordedLatencies {
-    /** Of a fork without logs. */
+    /** The instance for a fork without logs. */
     static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), "", 0);
 
     private static final Pattern JMH_FILE = Pattern.compile("jmh/([^/]+)\\.json$");
@@ -23,7 +21,7 @@ public final class RecordedLatencies {
     private final Map<String, RunFile> logs;
     private final String benchmark;
     private final int iterations;
-    private final Map<String, Samples> read = new ConcurrentHashMap<>();
+    private final Map<String, Samples> cache = new ConcurrentHashMap<>();
 
     private RecordedLatencies(final Map<String, RunFile> logs, final String benchmark, final int iterations) {
         this.logs = logs;
@@ -31,19 +29,19 @@ public final class RecordedLatencies {
         this.iterations = iterations;
     }
 
-    /** The logs of a fork are beside its file, and begin with the same number. */
+    /** Finds the logs of a fork, whose names start with the same number as its result file. */
     static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final JmhResult result) {
         final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
         final Map<String, RunFile> logs = new HashMap<>();
         for (final RunFile log : files.list(prefix)) {
-            final String rest = log.name().substring(prefix.length());
-            if (rest.endsWith(SUFFIX)) {
+            final String fileSuffix = log.name().substring(prefix.length());
+            if (fileSuffix.endsWith(SUFFIX)) {
                 files.budget().reserve(HANDLE_BYTES + log.toString().length());
-                logs.put(rest.substring(0, rest.length() - SUFFIX.length()), log);
+                logs.put(LegacyNames.metric(fileSuffix.substring(0, fileSuffix.length() - SUFFIX.length())), log);
             }
         }
         // A time-sliced fork logs one interval for many iterations, together with the client's CPU time.
-        final Metric intervals = result.secondary(Slices.DURATION)
+        final JmhMetric intervals = result.secondary(Slices.DURATION)
                 .flatMap(sliced -> result.secondary("client:cpu.norm"))
                 .orElse(result.primary());
         return new RecordedLatencies(
@@ -60,26 +58,25 @@ public final class RecordedLatencies {
     }
 
     /**
-     * {@return all values of a latency, in nanoseconds; none where there is no log, or one that cannot be used}
-     *
-     * @param latency such as {@code service}.
+     * Returns the samples of a latency such as {@code service}, in nanoseconds; empty if its log is missing or
+     * unusable.
      */
     public Samples of(final String latency) {
-        return benchmark.isEmpty() ? Samples.NONE : read.computeIfAbsent(latency, this::read);
+        return benchmark.isEmpty() ? Samples.NONE : cache.computeIfAbsent(latency, this::read);
     }
 
     /**
-     * {@return all values of a latency as its log has them}
+     * Reads the histogram of a latency from its log.
      *
-     * @throws HistogramLog.BrokenLogException if there is no log, or one that cannot be used.
+     * @throws CorruptLogException if the log is missing or unusable.
      */
-    public Histogram histogram(final String latency) throws HistogramLog.BrokenLogException {
+    public Histogram histogram(final String latency) throws CorruptLogException {
         final RunFile log = logs.get(latency);
         if (log == null) {
-            throw new HistogramLog.BrokenLogException("does not exist");
+            throw new CorruptLogException("does not exist");
         }
-        // An iteration in which a loss hit no message has no interval.
-        return HistogramLog.read(log, benchmark, latency.startsWith("hit.") ? 0 : iterations);
+        // An iteration without loss-affected messages has no interval.
+        return HistogramLog.read(log, benchmark, latency.startsWith("affected.") ? 0 : iterations);
     }
 
     private Samples read(final String latency) {
@@ -96,8 +93,8 @@ public final class RecordedLatencies {
             final Samples built = samples.build();
             log.budget().reserve(built.heapBytes());
             return built;
-        } catch (final HistogramLog.BrokenLogException ignored) {
-            // The curves name it; here the fork's largest value stands in.
+        } catch (final CorruptLogException ignored) {
+            // PercentileCurves reports the error. Callers fall back to the fork's max.
             return Samples.NONE;
         }
     }

@@ -8,74 +8,60 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that was given to read cannot be used. The message is one line for a person: it names the file and what is wrong
- * with it. A command prints it and ends with status 2.
+ * Thrown if an input is unusable. The message is a single line that names the file and the problem. A command prints it
+ * and exits with status 2.
  */
 public final class ResultsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean holdsNothing;
+    private final boolean isEmptyRun;
 
-    /**
-     * @param message one line that names what was given and what is wrong with it.
-     */
+    /** Creates an exception with a one-line message that names the input and the problem. */
     public ResultsException(final String message) {
         this(message, null, false);
     }
 
-    /**
-     * @param file what was read.
-     * @param wrong what is wrong with it.
-     */
-    ResultsException(final Path file, final String wrong) {
-        this(file + ": " + wrong, null, false);
+    ResultsException(final Path file, final String problem) {
+        this(file + ": " + problem, null, false);
     }
 
-    /**
-     * @param cause what was thrown; its text is not shown.
-     */
-    ResultsException(final Path file, final String wrong, final Throwable cause) {
-        this(file + ": " + wrong, cause, false);
+    ResultsException(final Path file, final String problem, final Throwable cause) {
+        this(file + ": " + problem, cause, false);
     }
 
-    ResultsException(final RunFile file, final String wrong) {
-        this(file + ": " + wrong, null, false);
+    ResultsException(final RunFile file, final String problem) {
+        this(file + ": " + problem, null, false);
     }
 
-    ResultsException(final RunFile file, final String wrong, final Throwable cause) {
-        this(file + ": " + wrong, cause, false);
+    ResultsException(final RunFile file, final String problem, final Throwable cause) {
+        this(file + ": " + problem, cause, false);
     }
 
-    private ResultsException(final String message, final @Nullable Throwable cause, final boolean holdsNothing) {
+    private ResultsException(final String message, final @Nullable Throwable cause, final boolean isEmptyRun) {
         super(message, cause);
-        this.holdsNothing = holdsNothing;
+        this.isEmptyRun = isEmptyRun;
     }
 
-    /** {@return what is thrown where a file or folder cannot be read} */
+    /** Returns the exception for an unreadable file or directory. */
     public static ResultsException unreadable(final Path file, final IOException e) {
         return new ResultsException(file, "cannot be read (" + e.getClass().getSimpleName() + ")", e);
     }
 
-    /** {@return what is thrown where a folder cannot be written to} */
-    public static ResultsException unwritable(final Path folder, final IOException e) {
-        return new ResultsException(folder, "cannot be written to (" + e + ")", e);
+    /** Returns the exception for an unwritable directory. */
+    public static ResultsException unwritable(final Path directory, final IOException e) {
+        return new ResultsException(directory, "cannot be written to (" + e + ")", e);
     }
 
-    /**
-     * {@return what is thrown where nothing was measured}
-     *
-     * @param file what was read.
-     * @param wrong what is missing.
-     */
-    static ResultsException nothingIn(final Path file, final String wrong) {
-        return new ResultsException(file + ": " + wrong, null, true);
+    /** Returns the exception for an input that contains no measurements. */
+    static ResultsException emptyRun(final Path file, final String problem) {
+        return new ResultsException(file + ": " + problem, null, true);
     }
 
-    /** {@return the message; a file in the folder is named as seen from there} */
-    String within(final Path folder) {
+    /** Returns the message, with the file name made relative to the directory. */
+    String messageRelativeTo(final Path directory) {
         final String message = String.valueOf(getMessage());
-        final String start = folder + "/";
-        return message.startsWith(start) ? message.substring(start.length()) : message;
+        final String prefix = directory + "/";
+        return message.startsWith(prefix) ? message.substring(prefix.length()) : message;
     }
 
     /**
@@ -104,8 +90,8 @@ public final class ResultsException extends RuntimeException {
         }
     }
 
-    /** {@return whether nothing was measured there, so that whoever goes on without it loses nothing} */
-    public boolean holdsNothing() {
-        return holdsNothing;
+    /** Returns whether the input contains no measurements, so that skipping it loses no data. */
+    public boolean isEmptyRun() {
+        return isEmptyRun;
     }
 }

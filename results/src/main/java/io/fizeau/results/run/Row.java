@@ -10,10 +10,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A benchmark with its parameters and everything that was measured for it.
+ * A benchmark with one set of parameters and all its forks.
  *
- * @param key the benchmark and the parameters.
- * @param forks in the order run, failed ones too.
+ * @param forks in execution order, including failed ones.
  * @param suite the descriptor of the benchmark; empty for a benchmark of another project.
  */
 public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
@@ -23,29 +22,28 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<Suite> suite) {
                 key,
                 forks,
                 Suites.builtIn().stream()
-                        .filter(suite -> suite.holds(key.benchmark()))
+                        .filter(suite -> suite.containsBenchmark(key.benchmark()))
                         .findFirst());
     }
 
-    /** {@return the forks that did not fail, in the order run} */
-    public List<ForkResult> okForks() {
+    /** Returns the successful forks in execution order. */
+    public List<ForkResult> successfulForks() {
         return forks.stream().filter(f -> f.entry().ok()).toList();
     }
 
-    /** {@return JMH's name of the mode, empty if every fork failed} */
+    /** Returns JMH's name of the mode, or an empty string if every fork failed. */
     public String mode() {
         return firstResult(JmhResult::mode);
     }
 
-    /** {@return the unit of the primary metric, empty if every fork failed} */
+    /** Returns the unit of the primary result, or an empty string if every fork failed. */
     public String unit() {
         return firstResult(r -> r.primary().unit());
     }
 
     /**
-     * {@return its key, with these conditions under which JMH ran it as further parameters; without them if every fork failed}
-     *
-     * @param names of {@link JmhResult#conditions()}.
+     * Returns the key with the named {@link JmhResult#conditions()} added as parameters; unchanged if every fork
+     * failed.
      */
     public RowKey withConditions(final Set<String> names) {
         final Map<String, String> params = new HashMap<>(key.params());

@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What makes a row: a benchmark and the values of its parameters.
+ * The identity of a row: a benchmark and its parameter values.
  *
- * @param benchmark the full name, {@code package.Class.method}.
- * @param params by name, sorted.
+ * @param benchmark the fully qualified name, {@code package.Class.method}.
+ * @param params sorted by name.
  */
 public record RowKey(String benchmark, Map<String, String> params) {
     /** Copies and sorts the parameters. */
@@ -19,18 +19,14 @@ public record RowKey(String benchmark, Map<String, String> params) {
         params = Collections.unmodifiableMap(new TreeMap<>(params));
     }
 
-    /** {@return the class and the method without the package, for example {@code RoundTripBenchmark.closed}} */
+    /** Returns the class and method without the package, such as {@code RoundTripBenchmark.closed}. */
     public String simpleName() {
         final int method = benchmark.lastIndexOf('.');
         final int type = benchmark.lastIndexOf('.', method - 1);
         return benchmark.substring(type + 1);
     }
 
-    /**
-     * {@return its value, or an empty string if the benchmark has no such parameter}
-     *
-     * @param name of a parameter.
-     */
+    /** Returns the value of a parameter, or an empty string if it is absent. */
     public String param(final String name) {
         return params.getOrDefault(name, "");
     }
@@ -40,16 +36,14 @@ public record RowKey(String benchmark, Map<String, String> params) {
         return param(Variant.PARAMETER);
     }
 
-    /** {@return the spec of the transport; empty if the benchmark has none} */
+    /** Returns the transport spec, or an empty string if the benchmark has none. */
     public String transport() {
         return param("transport");
     }
 
     /**
-     * {@return the value as a number: {@code 10k} is 10 000 and {@code 2m} two million; NaN where there is no such parameter or it is
-     * no number}
-     *
-     * @param name of a parameter.
+     * Parses a parameter as a number with an optional suffix: {@code 10k} is 10,000 and {@code 2m} is 2,000,000.
+     * Returns NaN if it is absent or not numeric.
      */
     public double number(final String name) {
         final String lower = param(name).toLowerCase(Locale.ROOT);
@@ -61,14 +55,14 @@ public record RowKey(String benchmark, Map<String, String> params) {
         }
     }
 
-    /** {@return the parameters as {@code name=value;name=value}} */
+    /** Returns the parameters as {@code name=value;name=value}. */
     public String paramText() {
         return params.entrySet().stream()
                 .map(param -> param.getKey() + '=' + param.getValue())
                 .collect(Collectors.joining(";"));
     }
 
-    /** {@return the columns of CSV that name the row} */
+    /** Returns the CSV columns that identify the row. */
     public Fields columns() {
         return new Fields()
                 .with("benchmark", simpleName())

@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
 
 /** A read-only handle for one file of a run, which need not exist. Obtained from {@link RunFiles}. Thread-safe. */
 public final class RunFile {
-    private static final Pattern ESCAPE = Pattern.compile("^[/\\\\]|(^|[/\\\\])\\.\\.([/\\\\]|$)");
+    private static final Pattern PATH_TRAVERSAL = Pattern.compile("^[/\\\\]|(^|[/\\\\])\\.\\.([/\\\\]|$)");
     private static final long MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
 
     private final RunSource source;
-    private final MemoryBudget budget;
+    private final RunMemoryBudget budget;
     private final String name;
     private final String displayName;
 
-    RunFile(final RunSource source, final MemoryBudget budget, final String name, final String displayName) {
+    RunFile(final RunSource source, final RunMemoryBudget budget, final String name, final String displayName) {
         this.source = source;
         this.budget = budget;
         this.name = name;
@@ -30,7 +30,7 @@ public final class RunFile {
 
     /** Returns whether a name is relative and has no {@code ..} segment. */
     static boolean isConfined(final String name) {
-        return !ESCAPE.matcher(name).find();
+        return !PATH_TRAVERSAL.matcher(name).find();
     }
 
     /** Returns the path within the run, such as {@code jmh/000.json}. */
@@ -42,7 +42,7 @@ public final class RunFile {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    MemoryBudget budget() {
+    RunMemoryBudget budget() {
         return budget;
     }
 
@@ -84,7 +84,7 @@ public final class RunFile {
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 

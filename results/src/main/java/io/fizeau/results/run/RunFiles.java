@@ -18,14 +18,14 @@ import java.util.TreeSet;
 public final class RunFiles {
     private final Path location;
     private final RunSource source;
-    private final MemoryBudget budget;
+    private final RunMemoryBudget budget;
     private final IgnoredEntries ignored = new IgnoredEntries();
     private final NavigableSet<String> names;
 
     private RunFiles(final Path location, final RunSource source, final long maxExpandedBytes) throws IOException {
         this.location = location;
         this.source = source;
-        this.budget = new MemoryBudget(location, maxExpandedBytes);
+        this.budget = new RunMemoryBudget(location, maxExpandedBytes);
         this.names = new TreeSet<>(source.scan(ignored, budget));
     }
 
@@ -41,12 +41,12 @@ public final class RunFiles {
             return ResultsException.isolate(location, () -> openZip(location, packed.get()));
         }
         if (!Files.exists(location)) {
-            throw new ResultsException(location, "there is no such run folder or file");
+            throw new ResultsException(location, "no such run folder or file");
         }
         try {
             return new RunFiles(
                     location,
-                    Files.isDirectory(location) ? new FolderSource(location) : new SingleFile(location),
+                    Files.isDirectory(location) ? new DirectoryRunSource(location) : new SingleFile(location),
                     Long.MAX_VALUE);
         } catch (final IOException e) {
             throw ResultsException.unreadable(location, e);
@@ -55,13 +55,13 @@ public final class RunFiles {
 
     private static RunFiles openZip(final Path location, final Path file) {
         try {
-            final ZipSource zip = new ZipSource(file);
+            final ZipRunSource zip = new ZipRunSource(file);
             return new RunFiles(location, zip, zip.maxExpandedBytes());
         } catch (final IOException e) {
             throw new ResultsException(
                     file,
                     "is a corrupt or unsupported ZIP file (" + e.getMessage()
-                            + "): copy it again, or unpack it and name the folder",
+                            + "): copy it again, or unpack it and specify the run folder",
                     e);
         }
     }
@@ -108,7 +108,7 @@ public final class RunFiles {
         return location;
     }
 
-    MemoryBudget budget() {
+    RunMemoryBudget budget() {
         return budget;
     }
 
@@ -119,7 +119,7 @@ public final class RunFiles {
     /** A file that the user named directly. It may therefore be a symlink or a pipe. */
     private record SingleFile(Path file) implements RunSource {
         @Override
-        public List<String> scan(final IgnoredEntries ignored, final MemoryBudget budget) {
+        public List<String> scan(final IgnoredEntries ignored, final RunMemoryBudget budget) {
             return List.of(String.valueOf(file.getFileName()));
         }
 

@@ -23,22 +23,22 @@ public final class RunOutputs {
      */
     public static void check(final Path out, final List<Path> runs) {
         try {
-            final List<Path> folders = new ArrayList<>();
+            final List<Path> runFolders = new ArrayList<>();
             for (final Path run : runs) {
-                if (FolderSource.isRun(run)) {
-                    folders.add(run.toRealPath());
+                if (DirectoryRunSource.isRun(run)) {
+                    runFolders.add(run.toRealPath());
                 }
             }
             final Path absolute = out.toAbsolutePath();
             Path current = Objects.requireNonNull(absolute.getRoot());
             for (final Path segment : absolute) {
                 final Path next = current.resolve(segment).normalize();
-                if (folders.stream().anyMatch(current::startsWith)) {
+                if (runFolders.stream().anyMatch(current::startsWith)) {
                     rejectSpecialFiles(next, 0);
                 }
                 current = Files.isDirectory(next) ? next.toRealPath() : next;
             }
-            if (folders.stream().anyMatch(current::startsWith)) {
+            if (runFolders.stream().anyMatch(current::startsWith)) {
                 rejectSpecialFiles(current, Integer.MAX_VALUE);
             }
         } catch (final IOException e) {

@@ -38,11 +38,11 @@ public final class RunParts {
     private final RunFiles files;
     private final JsonNode job;
     private final int planned;
-    private final List<Part> begun = new ArrayList<>();
+    private final List<Part> startedParts = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    /** A part; its folder is relative to the run and ends with a slash. */
-    private record Part(int number, String folder, JsonNode manifest) {}
+    /** One part of the run. Its directory is relative to the run and ends with a slash. */
+    private record Part(int number, String directory, JsonNode manifest) {}
 
     /**
      * Reads the manifests of the parts that have begun. A damaged part is skipped and listed in {@link #problems}.
@@ -68,7 +68,7 @@ public final class RunParts {
             }
         }
         files.budget().check();
-        begun.sort(Comparator.comparingInt(Part::number));
+        startedParts.sort(Comparator.comparingInt(Part::number));
     }
 
     /** Returns whether the run was submitted to Slurm. */
@@ -76,15 +76,16 @@ public final class RunParts {
         return !files.isSingleFile() && files.contains(JOB);
     }
 
-    private void readPart(final RunFile file, final int number, final String folder) {
+    private void readPart(final RunFile file, final int number, final String directory) {
         try {
             final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA);
             if (!manifest.path(FORKS).valueStream().allMatch(JsonNode::isObject)) {
                 throw new ResultsException(file, "is damaged: each entry of \"forks\" must be an object");
             }
-            begun.add(new Part(number, folder, manifest));
+            LegacyNames.upgrade(manifest);
+            startedParts.add(new Part(number, directory, manifest));
         } catch (final ResultsException e) {
-            problems.add(e.within(files.location()));
+            problems.add(e.messageRelativeTo(files.location()));
         }
     }
 
@@ -93,32 +94,33 @@ public final class RunParts {
         return List.copyOf(problems);
     }
 
-    /** {@return how many there will be} */
-    public int planned() {
+    /** Returns the number of planned parts. */
+    public int plannedCount() {
         return planned;
     }
 
-    /** {@return how many have begun} */
-    public int begun() {
-        return begun.size();
+    /** Returns the number of parts that have started. */
+    public int startedCount() {
+        return startedParts.size();
     }
 
     /** Returns the number of complete parts. */
-    public int complete() {
-        return (int) begun.stream()
+    public int completeCount() {
+        return (int) startedParts.stream()
                 .filter(part -> part.manifest().path("complete").asBoolean())
                 .count();
     }
 
     /** Returns the merged manifest; throws a {@link ResultsException} if no part can be read. */
     JsonNode manifest() {
-        if (begun.isEmpty()) {
+        if (startedParts.isEmpty()) {
             throw new ResultsException(
                     files.location(),
                     problems.isEmpty() ? "has no results yet: see ./fizeau show --progress" : problems.get(0));
         }
-        final List<JsonNode> manifests = begun.stream().map(Part::manifest).toList();
-        final int complete = complete();
+        final List<JsonNode> manifests =
+                startedParts.stream().map(Part::manifest).toList();
+        final int complete = completeCount();
         final ObjectNode merged = shallowCopy(manifests.get(0));
         merged.put("complete", complete == planned);
         merged.put("incompleteReason", complete == planned ? "" : complete + " of " + planned + " parts are complete");
@@ -143,19 +145,19 @@ public final class RunParts {
         mergeSweeps(merged);
         final ArrayNode forks = merged.putArray(FORKS);
         int firstRound = 0;
-        for (final Part part : begun) {
-            firstRound = add(forks, part, firstRound);
+        for (final Part part : startedParts) {
+            firstRound = addForks(forks, part, firstRound);
         }
         return merged;
     }
 
     /** Returns each transport once. If it failed the TCK or was unavailable in any part, that entry is kept. */
-    private static ArrayNode transports(final List<JsonNode> owners) {
+    private static ArrayNode transports(final List<JsonNode> parents) {
         final ArrayNode merged = JSON.arrayNode();
-        for (final List<JsonNode> entries : grouped(owners, TRANSPORTS, "spec")) {
+        for (final List<JsonNode> entries : grouped(parents, TRANSPORTS, "spec")) {
             merged.add(entries.stream()
                     .filter(entry -> !JsonFile.flag(entry, "available", true)
-                            || JsonFile.text(entry.path("kit"), "verdict").equals("FAILED"))
+                            || JsonFile.text(entry.path("tck"), "verdict").equals("FAILED"))
                     .findFirst()
                     .orElse(entries.get(0)));
         }
@@ -170,9 +172,9 @@ public final class RunParts {
         return merged;
     }
 
-    /** Groups the elements of an array of all owners by the value of a field. */
-    private static List<List<JsonNode>> grouped(final List<JsonNode> owners, final String array, final String field) {
-        return List.copyOf(owners.stream()
+    /** Groups the elements of the named array of all parents by the value of a field. */
+    private static List<List<JsonNode>> grouped(final List<JsonNode> parents, final String array, final String field) {
+        return List.copyOf(parents.stream()
                 .flatMap(owner -> owner.path(array).valueStream())
                 .collect(Collectors.groupingBy(
                         element -> JsonFile.text(element, field), LinkedHashMap::new, Collectors.toList()))
@@ -180,12 +182,13 @@ public final class RunParts {
     }
 
     private void mergeSweeps(final ObjectNode merged) {
-        final ArrayNode edges = JSON.arrayNode();
-        for (final Part part : begun) {
+        final ArrayNode brackets = JSON.arrayNode();
+        for (final Part part : startedParts) {
             final JsonNode sweep = part.manifest().path(SWEEP);
             if (sweep.isObject()) {
-                sweep.path("edges").forEach(edge -> edges.add(shallowCopy(edge).put("part", part.number())));
-                merged.set(SWEEP, shallowCopy(sweep).set("edges", edges));
+                sweep.path("brackets")
+                        .forEach(bracket -> brackets.add(shallowCopy(bracket).put("part", part.number())));
+                merged.set(SWEEP, shallowCopy(sweep).set("brackets", brackets));
             }
         }
     }
@@ -195,16 +198,16 @@ public final class RunParts {
         final ObjectNode noise = JSON.objectNode();
         final ArrayNode forks = noise.putArray(FORKS);
         int nextIndex = 0;
-        for (final Part part : begun) {
+        for (final Part part : startedParts) {
             // The indexes of a part can have gaps.
             final Map<Integer, Integer> mergedIndexes = new HashMap<>();
             for (final JsonNode fork : part.manifest().path(FORKS)) {
                 mergedIndexes.put(fork.path(INDEX).asInt(), nextIndex++);
             }
-            if (files.contains(part.folder() + NOISE)) {
+            if (files.contains(part.directory() + NOISE)) {
                 try {
                     for (final JsonNode fork :
-                            JsonFile.read(files.file(part.folder() + NOISE)).path(FORKS)) {
+                            JsonFile.read(files.file(part.directory() + NOISE)).path(FORKS)) {
                         forks.add(shallowCopy(fork)
                                 .put(
                                         INDEX,
@@ -212,7 +215,7 @@ public final class RunParts {
                                                 fork.path(INDEX).asInt(), -1)));
                     }
                 } catch (final ResultsException e) {
-                    problems.add(e.within(files.location()));
+                    problems.add(e.messageRelativeTo(files.location()));
                 }
             }
         }
@@ -230,8 +233,8 @@ public final class RunParts {
         return manifests.stream().map(manifest -> manifest.path(name).asText());
     }
 
-    /** Adds the forks of a part, and gives the first round of the next one. */
-    private static int add(final ArrayNode forks, final Part part, final int firstRound) {
+    /** Appends the forks of a part and returns the first round of the next part. */
+    private static int addForks(final ArrayNode forks, final Part part, final int firstRound) {
         final JsonNode manifest = part.manifest();
         int nextRound = firstRound;
         for (final JsonNode each : manifest.path(FORKS)) {
@@ -240,7 +243,7 @@ public final class RunParts {
             final String file = fork.path("file").asText();
             fork.put(INDEX, forks.size());
             fork.put(ROUND, round);
-            fork.put("file", file.isEmpty() ? "" : part.folder() + file);
+            fork.put("file", file.isEmpty() ? "" : part.directory() + file);
             fork.set(
                     "notes",
                     shallowCopy(fork.path("notes"))
@@ -252,7 +255,7 @@ public final class RunParts {
         return nextRound;
     }
 
-    /** {@return the numbers of Slurm's jobs} */
+    /** Returns the Slurm job ids. */
     public List<String> jobs() {
         return JsonFile.texts(job.path("jobs"));
     }

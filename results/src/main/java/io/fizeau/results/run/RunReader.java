@@ -2,7 +2,6 @@ package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.run.ForkResult.ForkNoise;
 import io.fizeau.results.suite.Suites;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -22,8 +21,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Reads a run folder, a packed one, or a single JMH JSON file. What is partly there is read as far as it goes: a fork whose file is missing
- * or broken becomes a failed fork with that reason, and a folder without a manifest is an incomplete run. Stateless.
+ * Reads a run folder, a packed run or a JMH JSON file, tolerating partial data. A fork with a missing or corrupt file
+ * becomes a failed fork, and a run folder without a manifest becomes an incomplete run. Stateless.
  */
 public final class RunReader {
     /** The estimated heap of a fork and its row, without their data. */
@@ -35,12 +34,10 @@ public final class RunReader {
     private RunReader() {}
 
     /**
-     * {@return what is there; at least one row} The parts of a run are merged in memory; nothing is written.
+     * Reads a run, which has at least one row. Parts are merged in memory; nothing is written.
      *
      * @param location a run folder, a {@link PackedRun}, or a JMH JSON file.
-     *
-     * @throws ResultsException if there is nothing to show: no such file or folder, not JSON, half a file, another schema, no
-     *     fork. One line that names the file and what is wrong.
+     * @throws ResultsException if the input is missing, not JSON, truncated, of another schema, or has no forks.
      */
     public static Run read(final Path location) {
         final RunFiles files = RunFiles.open(location);
@@ -74,37 +71,36 @@ public final class RunReader {
     }
 
     /**
-     * Reads many runs, one at a time. A run that could be read in part comes after those that could be read whole: if it is a copy of one
-     * of them, whoever counts each run once takes the whole one.
+     * Reads runs one at a time. Partially readable runs are delivered last, so that deduplication keeps an intact copy.
      *
      * @param locations run folders and JMH JSON files.
-     * @param runs takes each run that could be read, at least in part.
-     * @param unreadable takes why a run cannot be used.
-     * @param progress is told how many are done.
+     * @param runConsumer receives each run that is at least partially readable.
+     * @param errorHandler receives the error of each unusable run.
+     * @param progress receives the number of runs processed so far.
      */
     public static void readEach(
             final List<Path> locations,
-            final Consumer<Run> runs,
-            final Consumer<ResultsException> unreadable,
+            final Consumer<Run> runConsumer,
+            final Consumer<ResultsException> errorHandler,
             final IntConsumer progress) {
         int done = 0;
         final Set<Path> damaged = new LinkedHashSet<>();
-        final Deque<Path> waiting = new ArrayDeque<>(locations);
-        while (!waiting.isEmpty()) {
-            final Path location = waiting.remove();
+        final Deque<Path> pending = new ArrayDeque<>(locations);
+        while (!pending.isEmpty()) {
+            final Path location = pending.remove();
             try {
                 final Run run = read(location);
                 if (run.hasManifest() && !run.problems().isEmpty() && damaged.add(location)) {
                     // Read again later: all damaged runs together may not fit into memory.
-                    waiting.add(location);
+                    pending.add(location);
                     continue;
                 }
                 ResultsException.isolate(location, () -> {
-                    runs.accept(run);
+                    runConsumer.accept(run);
                     return run;
                 });
             } catch (final ResultsException e) {
-                unreadable.accept(e);
+                errorHandler.accept(e);
             }
             progress.accept(++done);
         }
@@ -114,11 +110,11 @@ public final class RunReader {
         if (RunParts.isSubmitted(files)) {
             final RunParts parts = new RunParts(files);
             final Manifest manifest = ManifestReader.read(parts.manifest(), files);
-            final Map<Integer, ForkNoise> noises = noise(parts.noise());
-            return withManifest(files, manifest, noises, new ArrayList<>(parts.problems()));
+            final Map<Integer, ForkNoise> noiseByFork = noise(parts.noise());
+            return withManifest(files, manifest, noiseByFork, new ArrayList<>(parts.problems()));
         }
         if (files.isSingleFile() || !files.contains(MANIFEST)) {
-            return plain(files);
+            return readWithoutManifest(files);
         }
         final List<String> problems = new ArrayList<>();
         return withManifest(files, ManifestReader.read(manifestJson(files), files), noise(files, problems), problems);
@@ -127,19 +123,18 @@ public final class RunReader {
     private static Run withManifest(
             final RunFiles files,
             final Manifest manifest,
-            final Map<Integer, ForkNoise> noises,
+            final Map<Integer, ForkNoise> noiseByFork,
             final List<String> problems) {
         if (manifest.forks().isEmpty()) {
-            throw ResultsException.nothingIn(
+            throw ResultsException.emptyRun(
                     files.location().resolve(MANIFEST),
-                    "names no forks: nothing was measured"
+                    "lists no forks: nothing was measured"
                             + (manifest.incompleteReason().isEmpty() ? "" : " (" + manifest.incompleteReason() + ")"));
         }
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
-        // In parallel: nearly all the time of reading goes into the files of the forks, of which there may be
-        // thousands.
+        // Parsing the fork files dominates the read time, and there may be thousands.
         final List<ForkResult> forks = Slices.withFittedMedians(manifest.forks().parallelStream()
-                .map(entry -> fork(files, entry, noises.getOrDefault(entry.index(), ForkNoise.NONE)))
+                .map(entry -> fork(files, entry, noiseByFork.getOrDefault(entry.index(), ForkNoise.NONE)))
                 .toList());
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
@@ -151,7 +146,7 @@ public final class RunReader {
         return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems);
     }
 
-    /** A run from before noise was written has no such file; what cannot be read is said and changes no number. */
+    /** Reads the noise counters, which older runs lack. A read error is reported but affects no result. */
     private static Map<Integer, ForkNoise> noise(final RunFiles files, final List<String> problems) {
         if (!files.contains(NOISE)) {
             return Map.of();
@@ -159,7 +154,7 @@ public final class RunReader {
         try {
             return noise(JsonFile.read(files.file(NOISE), "fizeau.noise/1"));
         } catch (final ResultsException e) {
-            problems.add(e.within(files.location()));
+            problems.add(e.messageRelativeTo(files.location()));
             return Map.of();
         }
     }
@@ -182,26 +177,26 @@ public final class RunReader {
                     .filter(r -> r.benchmark().equals(entry.key().benchmark()))
                     .findFirst()
                     .orElseThrow(() -> new ResultsException(
-                            file, "holds no result of " + entry.key().simpleName() + ", which the manifest names"));
+                            file, "contains no result of " + entry.key().simpleName() + ", which the manifest lists"));
             return new ForkResult(
                     entry, Optional.of(result), noise, 0, RecordedLatencies.of(files, entry, result), Double.NaN);
         } catch (final ResultsException e) {
-            final String problem = e.within(files.location());
+            final String problem = e.messageRelativeTo(files.location());
             final ForkEntry failed = new ForkEntry(
                     entry.index(), entry.round(), entry.file(), entry.key(), false, problem, entry.notes());
             return new ForkResult(failed, Optional.empty(), noise, 0);
         }
     }
 
-    /** Reads JMH files that no manifest describes. Which forks belong together in a round is then unknown. */
-    private static Run plain(final RunFiles files) {
+    /** Reads JMH files without a manifest. The rounds of the forks are then unknown. */
+    private static Run readWithoutManifest(final RunFiles files) {
         final Path location = files.location();
         final List<RunFile> jmhFiles = files.jmhResults();
         if (jmhFiles.isEmpty()) {
-            final String missing = "is no run folder: it holds neither manifest.json nor jmh/*.json";
+            final String missing = "is not a run folder: it contains neither manifest.json nor jmh/*.json";
             final List<String> ignored = files.ignored().lines();
             throw ignored.isEmpty()
-                    ? ResultsException.nothingIn(location, missing)
+                    ? ResultsException.emptyRun(location, missing)
                     : new ResultsException(location, missing + "; " + String.join("; ", ignored));
         }
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
@@ -214,17 +209,17 @@ public final class RunReader {
                 if (jmhFiles.size() == 1) {
                     throw e;
                 }
-                problems.add(e.within(files.location()));
+                problems.add(e.messageRelativeTo(files.location()));
             }
         }
-        final Map<RowKey, Set<String>> differing = differing(results.values());
+        final Map<RowKey, Set<String>> varyingConditions = varyingConditions(results.values());
         int index = 0;
         for (final Map.Entry<RunFile, List<JmhResult>> file : results.entrySet()) {
             for (final JmhResult result : file.getValue()) {
-                final RowKey row = result.key(differing.getOrDefault(result.key(Set.of()), Set.of()));
+                final RowKey row = result.key(varyingConditions.getOrDefault(result.key(Set.of()), Set.of()));
                 if (result.primary().forks().isEmpty()) {
                     problems.add(row + ": has a score of " + result.primary().score() + ' '
-                            + result.primary().unit() + " and no rawData, so nothing is known of its forks");
+                            + result.primary().unit() + " but no rawData, so its forks are unknown");
                 }
                 files.budget().reserve(FORK_BYTES * result.primary().forks().size());
                 for (int fork = 0; fork < result.primary().forks().size(); fork++) {
@@ -244,20 +239,25 @@ public final class RunReader {
         return new Run(files.location(), files, manifest, false, rows(rows, manifest), problems);
     }
 
-    /** In which conditions the entries of a row differ: what one mode or JDK measured is no fork of what another did. */
-    private static Map<RowKey, Set<String>> differing(final Collection<List<JmhResult>> results) {
+    /**
+     * Returns the conditions that vary between entries of each row. Results of different modes or JDKs must not be
+     * pooled as forks.
+     */
+    private static Map<RowKey, Set<String>> varyingConditions(final Collection<List<JmhResult>> results) {
         final Map<RowKey, JmhResult> first = new HashMap<>();
-        final Map<RowKey, Set<String>> differing = new HashMap<>();
+        final Map<RowKey, Set<String>> varyingConditions = new HashMap<>();
         results.stream().flatMap(List::stream).forEach(result -> {
             final RowKey row = result.key(Set.of());
             final JmhResult other = first.computeIfAbsent(row, key -> result);
             result.conditions().forEach((name, value) -> {
                 if (!value.equals(other.conditions().get(name))) {
-                    differing.computeIfAbsent(row, key -> new TreeSet<>()).add(name);
+                    varyingConditions
+                            .computeIfAbsent(row, key -> new TreeSet<>())
+                            .add(name);
                 }
             });
         });
-        return differing;
+        return varyingConditions;
     }
 
     private static List<Row> rows(final Map<RowKey, List<ForkResult>> forks, final Manifest manifest) {
@@ -266,12 +266,13 @@ public final class RunReader {
                         e.getKey(),
                         e.getValue(),
                         Stream.concat(Suites.builtIn().stream(), manifest.suites().stream())
-                                .filter(suite -> suite.holds(e.getKey().benchmark()))
+                                .filter(suite ->
+                                        suite.containsBenchmark(e.getKey().benchmark()))
                                 .findFirst()))
                 .toList();
     }
 
-    /** The figures of {@code noise.json} by the index of the fork. Lenient about what is absent. */
+    /** Parses {@code noise.json} into counters by fork index. Tolerates absent fields. */
     private static Map<Integer, ForkNoise> noise(final JsonNode root) {
         final Map<Integer, ForkNoise> forks = new HashMap<>();
         for (final JsonNode fork : root.path("forks")) {
@@ -279,24 +280,24 @@ public final class RunReader {
                     JsonFile.integer(fork, "index", -1),
                     new ForkNoise(fork.path("iterations")
                             .valueStream()
-                            .map(node -> new ForkNoise.Iteration(
+                            .map(node -> new IterationNoise(
                                     JsonFile.number(node, "durationMs"),
-                                    figures(node.path("fork")),
-                                    figures(node.path("server")),
-                                    figures(node.path("host"))))
+                                    counters(node.path("fork")),
+                                    counters(node.path("server")),
+                                    counters(node.path("host"))))
                             .toList()));
         }
         return forks;
     }
 
-    /** Only numbers are figures; a text says why there is none. */
-    private static Map<String, Double> figures(final JsonNode object) {
-        final Map<String, Double> figures = new HashMap<>();
+    /** Returns the numeric fields. A text value is the reason why a counter is unavailable. */
+    private static Map<String, Double> counters(final JsonNode object) {
+        final Map<String, Double> counters = new HashMap<>();
         object.properties().forEach(entry -> {
             if (entry.getValue().isNumber()) {
-                figures.put(entry.getKey(), entry.getValue().doubleValue());
+                counters.put(entry.getKey(), entry.getValue().doubleValue());
             }
         });
-        return figures;
+        return counters;
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 /** The storage behind {@link RunFiles}. Names are relative to the run and separated by slashes. Thread-safe. */
 interface RunSource {
     /** Returns the names of the regular files in the run, and reports all other entries. */
-    List<String> scan(IgnoredEntries ignored, MemoryBudget budget) throws IOException;
+    List<String> scan(IgnoredEntries ignored, RunMemoryBudget budget) throws IOException;
 
     /** Opens a file; throws {@link NoSuchFileException} unless it is a regular file inside the run. */
     InputStream open(String name) throws IOException;

@@ -5,12 +5,12 @@ import java.util.Collection;
 import java.util.TreeMap;
 
 /**
- * Values with the number of times each was seen: what JMH writes as {@code rawDataHistogram} in SampleTime. Immutable.
+ * An immutable histogram of values and counts, like JMH's {@code rawDataHistogram} in SampleTime mode.
  *
- * <p>JMH keeps a sample with a relative error below one in a thousand; apart from that the percentiles here are exact.
+ * <p>JMH stores samples with a relative error below 0.1%; otherwise the percentiles are exact.
  */
 public final class Samples {
-    /** No samples at all. */
+    /** The empty histogram. */
     public static final Samples NONE = new Samples(new double[0], new long[0]);
 
     private final double[] values;
@@ -21,16 +21,19 @@ public final class Samples {
         this.cumulativeCounts = cumulativeCounts;
     }
 
-    /** Takes values one after the other; in ascending order, as JMH writes them, they need no sorting. One thread, used once. */
+    /**
+     * A single-use builder that avoids sorting if values arrive in ascending order, as JMH writes them. Not
+     * thread-safe.
+     */
     static final class Builder {
-        private static final int USUAL = 1024;
+        private static final int INITIAL_CAPACITY = 1024;
 
-        private double[] values = new double[USUAL];
-        private long[] counts = new long[USUAL];
+        private double[] values = new double[INITIAL_CAPACITY];
+        private long[] counts = new long[INITIAL_CAPACITY];
         private int size;
         private boolean isAscending = true;
 
-        /** Values that are no number and counts below one are left out. */
+        /** Adds a value. NaN and counts below 1 are ignored. */
         void add(final double value, final long count) {
             if (Double.isNaN(value) || count < 1) {
                 return;
@@ -61,16 +64,12 @@ public final class Samples {
         }
     }
 
-    /**
-     * {@return all their samples together; exact, no percentile is averaged}
-     *
-     * @param parts for example the iterations of one fork.
-     */
+    /** Merges histograms exactly, such as the iterations of one fork. */
     public static Samples merge(final Collection<Samples> parts) {
         return parts.stream().reduce(NONE, Samples::plus);
     }
 
-    /** Two ascending arrays merged into one: histograms of many forks are merged for each table. */
+    /** Merges in linear time, because every table merges the histograms of many forks. */
     private Samples plus(final Samples other) {
         if (count() == 0 || other.count() == 0) {
             return count() == 0 ? other : this;
@@ -81,15 +80,15 @@ public final class Samples {
         int j = 0;
         int n = 0;
         while (i < values.length || j < other.values.length) {
-            final double mine = i < values.length ? values[i] : Double.POSITIVE_INFINITY;
-            final double theirs = j < other.values.length ? other.values[j] : Double.POSITIVE_INFINITY;
-            if (i < values.length && mine <= theirs) {
+            final double left = i < values.length ? values[i] : Double.POSITIVE_INFINITY;
+            final double right = j < other.values.length ? other.values[j] : Double.POSITIVE_INFINITY;
+            if (i < values.length && left <= right) {
                 i++;
             }
-            if (j < other.values.length && theirs <= mine) {
+            if (j < other.values.length && right <= left) {
                 j++;
             }
-            merged[n] = Math.min(mine, theirs);
+            merged[n] = Math.min(left, right);
             cumulative[n++] = (i == 0 ? 0 : cumulativeCounts[i - 1]) + (j == 0 ? 0 : other.cumulativeCounts[j - 1]);
         }
         return new Samples(Arrays.copyOf(merged, n), Arrays.copyOf(cumulative, n));
@@ -99,20 +98,19 @@ public final class Samples {
         return (long) values.length * (Double.BYTES + Long.BYTES);
     }
 
-    /** {@return how many samples there are} */
+    /** Returns the total number of samples. */
     public long count() {
         return cumulativeCounts.length == 0 ? 0 : cumulativeCounts[cumulativeCounts.length - 1];
     }
 
     /**
-     * The smallest sample that at least {@code percent} % of the samples do not exceed: the sample of rank
-     * ceil(percent / 100 * count), at least 1. Nothing is interpolated, so the answer is always a value that was seen.
+     * Returns the sample of rank ceil(percent / 100 * count), at least 1, without interpolation.
      *
-     * <p>Source: the nearest-rank definition, type 1 (the inverse of the empirical distribution function) in R. J. Hyndman and
-     * Y. Fan, "Sample Quantiles in Statistical Packages", The American Statistician 50 (1996).
+     * <p>Source: the nearest-rank definition, type 1 (the inverse of the empirical distribution function) in R. J.
+     * Hyndman and Y. Fan, "Sample Quantiles in Statistical Packages", The American Statistician 50 (1996).
      *
-     * @param percent from 0 (the smallest) to 100 (the largest).
-     * @return the percentile in the unit of the values, NaN when there are no samples.
+     * @param percent from 0 (min) to 100 (max).
+     * @return the percentile in the unit of the values, or NaN if there are no samples.
      */
     public double percentile(final double percent) {
         if (percent < 0 || percent > 100) {
@@ -121,7 +119,7 @@ public final class Samples {
         if (values.length == 0) {
             return Double.NaN;
         }
-        // 99.9 / 100 * 1000 is a hair above 999: a rank that is whole but for rounding counts as whole.
+        // 99.9 / 100 * 1000 is slightly above 999, so snap ranks within rounding error to the integer.
         final double exact = percent / 100 * count();
         final long nearest = Math.round(exact);
         final long rank = Math.abs(exact - nearest) < 1e-6 ? nearest : (long) Math.ceil(exact);

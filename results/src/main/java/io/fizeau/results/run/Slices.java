@@ -72,8 +72,9 @@ public final class Slices {
                             group.stream().map(fork -> values(fork, MEDIAN)).toArray(double[][]::new);
                     final double[] fit = TwoWayFit.rowValues(medians);
                     for (int i = 0; i < fit.length; i++) {
-                        final Summary own = Summary.of(medians[i]);
-                        fitted.put(group.get(i).entry(), Math.max(own.min(), Math.min(own.max(), fit[i])));
+                        final Summary forkSummary = Summary.of(medians[i]);
+                        fitted.put(
+                                group.get(i).entry(), Math.max(forkSummary.min(), Math.min(forkSummary.max(), fit[i])));
                     }
                 });
         return fitted.isEmpty()

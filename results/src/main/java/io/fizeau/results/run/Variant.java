@@ -27,13 +27,13 @@ public record Variant(
         Map<String, String> build,
         Map<String, String> jvm,
         Map<String, String> server,
-        List<TransportEntry> transports) {
+        List<ManifestTransport> transports) {
     /** The key of a row's parameters that holds the name of its variant. */
     public static final String PARAMETER = "variant";
 
     /** Returns how build, plug-ins and JVM differ from the defaults, or an empty string if they do not. */
     public String definition() {
-        return Document.joined(
+        return Document.joinNonEmpty(
                 " ",
                 against.isEmpty() ? "" : "against=" + against,
                 plugins.isEmpty() ? "" : "plugins=" + String.join(",", plugins),

@@ -1,4 +1,4 @@
-/** The run folder: its model and its reader. */
+/** The data model and reader of run folders. */
 @NullMarked
 package io.fizeau.results.run;
 

@@ -3,42 +3,44 @@ package io.fizeau.results.stats;
 import org.apache.commons.statistics.distribution.BetaDistribution;
 
 /**
- * How many of a number of independent trials hit, and what share that makes.
+ * A binomial proportion: k successes in n independent trials.
  *
- * @param hits k, from 0 to n.
- * @param trials n; 0 if none was made.
+ * @param successes k, from 0 to n.
+ * @param trials n, which may be 0.
  */
-public record Proportion(int hits, int trials) {
-    private static final double TAIL = 0.025;
+public record Proportion(int successes, int trials) {
+    private static final double TAIL_PROBABILITY = 0.025;
 
-    /** Throws unless there are as many trials as hits. */
+    /** Rejects a negative count and more successes than trials. */
     public Proportion {
-        if (hits < 0 || trials < hits) {
-            throw new IllegalArgumentException(hits + " of " + trials + ": it takes 0 <= hits <= trials");
+        if (successes < 0 || trials < successes) {
+            throw new IllegalArgumentException(successes + " of " + trials + ": requires 0 <= successes <= trials");
         }
     }
 
-    /** {@return k / n, NaN without trials} */
-    public double share() {
-        return trials == 0 ? Double.NaN : (double) hits / trials;
+    /** Returns k / n, or NaN without trials. */
+    public double fraction() {
+        return trials == 0 ? Double.NaN : (double) successes / trials;
     }
 
     /**
-     * The lower end of the 95 % interval: the quantile of 0.025 of the beta distribution with k and n - k + 1, and 0 for no hit.
+     * Returns the lower limit of the 95% Clopper-Pearson interval: the 0.025 quantile of Beta(k, n - k + 1), or 0 if k
+     * is 0.
      *
-     * <p>Source: C. J. Clopper and E. S. Pearson, "The use of confidence or fiducial limits illustrated in the case of the binomial",
-     * Biometrika 26 (1934). It covers the true share in at least 95 % of cases, with few trials in more.
-     *
-     * @return from 0 to the share; 0 without trials.
+     * <p>Source: C. J. Clopper and E. S. Pearson, "The use of confidence or fiducial limits illustrated in the case of
+     * the binomial", Biometrika 26 (1934). The interval is conservative: its coverage is at least 95%.
      */
     public double low() {
-        return hits == 0 ? 0 : BetaDistribution.of(hits, trials - hits + 1.0).inverseCumulativeProbability(TAIL);
+        return successes == 0
+                ? 0
+                : BetaDistribution.of(successes, trials - successes + 1.0)
+                        .inverseCumulativeProbability(TAIL_PROBABILITY);
     }
 
-    /** {@return the upper end: the quantile of 0.975 with k + 1 and n - k, and 1 where all hit or none was made} */
+    /** Returns the upper limit: the 0.975 quantile of Beta(k + 1, n - k), or 1 if k equals n. */
     public double high() {
-        return hits == trials
+        return successes == trials
                 ? 1
-                : BetaDistribution.of(hits + 1.0, trials - hits).inverseSurvivalProbability(TAIL);
+                : BetaDistribution.of(successes + 1.0, trials - successes).inverseSurvivalProbability(TAIL_PROBABILITY);
     }
 }

@@ -6,26 +6,25 @@ import org.apache.commons.statistics.inference.PValueMethod;
 import org.apache.commons.statistics.inference.WilcoxonSignedRankTest;
 
 /**
- * What the order of the values alone says, shown beside the t test and deciding nothing: it does not assume that the logarithms are
- * normal, and knows nothing of how large a difference is.
+ * A rank test with its effect size. It is reported in addition to the t test and does not affect verdicts. It does not
+ * assume log-normality, and ignores the magnitude of a difference.
  *
- * <p>Sources: F. Wilcoxon, "Individual comparisons by ranking methods", Biometrics Bulletin 1 (1945); H. B. Mann and D. R. Whitney, "On
- * a test of whether one of two random variables is stochastically larger than the other", Annals of Mathematical Statistics 18 (1947);
- * N. Cliff, "Dominance statistics: ordinal analyses to answer ordinal questions", Psychological Bulletin 114 (1993), for both deltas.
+ * <p>Sources: F. Wilcoxon, "Individual comparisons by ranking methods", Biometrics Bulletin 1 (1945); H. B. Mann and D.
+ * R. Whitney, "On a test of whether one of two random variables is stochastically larger than the other", Annals of
+ * Mathematical Statistics 18 (1947); N. Cliff, "Dominance statistics: ordinal analyses to answer ordinal questions",
+ * Psychological Bulletin 114 (1993), for both deltas.
  *
- * @param pValue two-sided; exact where there is neither a tie nor a zero difference, else by the normal approximation; NaN without
- *     values on both sides.
- * @param cliffsDelta from -1 (every value of the candidate is smaller) to 1 (every one is larger). Unpaired over all pairs of one value
- *     of each side; paired over the pairs of the rounds. NaN without values on both sides.
+ * @param pValue two-sided; exact without ties and zero differences, otherwise by the normal approximation; NaN if a
+ *     side has no values.
+ * @param cliffsDelta from -1 (the candidate is always smaller) to 1 (always larger), over all cross pairs if unpaired
+ *     and over the rounds if paired; NaN if a side has no values.
  */
 public record RankComparison(double pValue, double cliffsDelta) {
     private static final RankComparison NONE = new RankComparison(Double.NaN, Double.NaN);
 
     /**
-     * {@return Wilcoxon's signed-rank test, and Cliff's delta within the pairs}
-     *
-     * @param base values of the base, by round.
-     * @param candidate those of the candidate, in the same order and number; a pair in which one is not finite is left out.
+     * Returns the Wilcoxon signed-rank test and the within-pair Cliff's delta. The arrays are paired by round and must
+     * have equal length. Pairs with a non-finite value are skipped.
      */
     public static RankComparison paired(final double[] base, final double[] candidate) {
         if (base.length != candidate.length) {
@@ -37,7 +36,7 @@ public record RankComparison(double pValue, double cliffsDelta) {
         double dominance = 0;
         for (int i = 0; i < base.length; i++) {
             if (Double.isFinite(base[i]) && Double.isFinite(candidate[i])) {
-                // Of a ratio's logarithm, as for the t test, where there is one.
+                // Use the log ratio where it is defined, as the t test does.
                 differences[n] =
                         base[i] > 0 && candidate[i] > 0 ? Math.log(candidate[i] / base[i]) : candidate[i] - base[i];
                 dominance += Math.signum(differences[n++]);
@@ -49,12 +48,7 @@ public record RankComparison(double pValue, double cliffsDelta) {
         return new RankComparison(wilcoxon(Arrays.copyOf(differences, n)), dominance / n);
     }
 
-    /**
-     * {@return the test of Mann and Whitney, and Cliff's delta}
-     *
-     * @param base values of the base; what is not finite is left out.
-     * @param candidate values of the candidate, in any number.
-     */
+    /** Returns the Mann-Whitney U test and Cliff's delta. Non-finite values are skipped. */
     public static RankComparison unpaired(final double[] base, final double[] candidate) {
         final double[] x = Arrays.stream(base).filter(Double::isFinite).toArray();
         final double[] y = Arrays.stream(candidate).filter(Double::isFinite).toArray();
@@ -62,14 +56,14 @@ public record RankComparison(double pValue, double cliffsDelta) {
             return NONE;
         }
         double dominance = 0;
-        for (final double one : x) {
-            for (final double other : y) {
-                dominance += Math.signum(other - one);
+        for (final double baseValue : x) {
+            for (final double candidateValue : y) {
+                dominance += Math.signum(candidateValue - baseValue);
             }
         }
-        final boolean isAllTheSame =
+        final boolean isAllTied =
                 Arrays.stream(x).distinct().count() == 1 && Arrays.stream(y).allMatch(value -> value == x[0]);
-        final double p = isAllTheSame
+        final double p = isAllTied
                 ? 1
                 : MannWhitneyUTest.withDefaults()
                         .with(PValueMethod.AUTO)
@@ -78,7 +72,7 @@ public record RankComparison(double pValue, double cliffsDelta) {
         return new RankComparison(p, dominance / x.length / y.length);
     }
 
-    /** F. Wilcoxon, "Individual comparisons by ranking methods", Biometrics Bulletin 1 (1945); exact without ties and zeros. */
+    /** Returns the p-value of the Wilcoxon signed-rank test, which is exact without ties and zeros. */
     private static double wilcoxon(final double[] differences) {
         return Arrays.stream(differences).allMatch(difference -> difference == 0)
                 ? 1

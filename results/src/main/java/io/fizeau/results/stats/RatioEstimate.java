@@ -35,7 +35,7 @@ public record RatioEstimate(
     public static final RatioEstimate NONE = unpaired(new double[0], new double[0]);
 
     /** A smaller standard error is floating-point rounding. */
-    private static final double ROUNDING = 1e-12;
+    private static final double EPSILON = 1e-12;
 
     /** The correlation of two pairs is always 1 or -1. */
     private static final int MIN_PAIRS_FOR_CORRELATION = 3;
@@ -82,13 +82,13 @@ public record RatioEstimate(
                     pairs, x.length, y.length, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
         }
         final double error = Math.sqrt(squaredError(x, y, pairedX, pairedY));
-        if (error < ROUNDING) {
+        if (error < EPSILON) {
             // The t statistic divides by zero here; its limit is certainty.
-            final double p = Math.abs(meanLog) < ROUNDING ? 1 : 0;
+            final double p = Math.abs(meanLog) < EPSILON ? 1 : 0;
             return new RatioEstimate(pairs, x.length, y.length, ratio, ratio, ratio, p, 0, x.length - 1);
         }
-        final double freedom = degreesOfFreedom(x, y, pairs);
-        final TDistribution t = TDistribution.of(freedom);
+        final double df = degreesOfFreedom(x, y, pairs);
+        final TDistribution t = TDistribution.of(df);
         final double margin = t.inverseSurvivalProbability((1 - CONFIDENCE) / 2) * error;
         return new RatioEstimate(
                 pairs,
@@ -99,7 +99,7 @@ public record RatioEstimate(
                 Math.exp(meanLog + margin),
                 2 * t.survivalProbability(Math.abs(meanLog) / error),
                 error,
-                freedom);
+                df);
     }
 
     private static double squaredError(
@@ -111,17 +111,21 @@ public record RatioEstimate(
             Arrays.setAll(differences, i -> y[i] - x[i]);
             return variance(differences) / pairs;
         }
-        final double spread = pairs < MIN_PAIRS_FOR_CORRELATION ? 0 : Math.sqrt(variance(pairedX) * variance(pairedY));
-        final double correlation = spread > 0 ? covariance(pairedX, pairedY) / spread : 0;
-        final double shared = 2 * correlation * Math.sqrt(variance(x) * variance(y)) * pairs / x.length / y.length;
-        return Math.max(0, variance(x) / x.length + variance(y) / y.length - shared);
+        final double sdProduct =
+                pairs < MIN_PAIRS_FOR_CORRELATION ? 0 : Math.sqrt(variance(pairedX) * variance(pairedY));
+        final double correlation = sdProduct > 0 ? covariance(pairedX, pairedY) / sdProduct : 0;
+        final double covarianceTerm =
+                2 * correlation * Math.sqrt(variance(x) * variance(y)) * pairs / x.length / y.length;
+        return Math.max(0, variance(x) / x.length + variance(y) / y.length - covarianceTerm);
     }
 
     /** Interpolates between the paired test's pairs - 1 and the Welch-Satterthwaite value. */
     private static double degreesOfFreedom(final double[] x, final double[] y, final int pairs) {
-        final double ofX = variance(x) / x.length;
-        final double ofY = variance(y) / y.length;
-        final double welch = (ofX + ofY) * (ofX + ofY) / (ofX * ofX / (x.length - 1) + ofY * ofY / (y.length - 1));
+        final double meanVarianceX = variance(x) / x.length;
+        final double meanVarianceY = variance(y) / y.length;
+        final double welch = (meanVarianceX + meanVarianceY)
+                * (meanVarianceX + meanVarianceY)
+                / (meanVarianceX * meanVarianceX / (x.length - 1) + meanVarianceY * meanVarianceY / (y.length - 1));
         final double unpairedFraction = 1 - 2.0 * pairs / (x.length + y.length);
         return Math.max(1, pairs - 1 + (welch - pairs + 1) * unpairedFraction);
     }
@@ -199,7 +203,7 @@ public record RatioEstimate(
      * @param comparisons the size of the family for Holm's correction.
      */
     public double detectableEffect(final int comparisons) {
-        return DetectableEffect.ofError(standardError, degreesOfFreedom, comparisons);
+        return DetectableEffect.ofStandardError(standardError, degreesOfFreedom, comparisons);
     }
 
     /** Returns the geometric mean of the finite, positive values, or NaN if there are none. */

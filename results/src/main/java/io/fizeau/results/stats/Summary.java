@@ -5,35 +5,28 @@ import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
- * The middle and the range of the values of several forks.
+ * The median and range of the values of several forks. All three are NaN if there are no values.
  *
- * @param count how many forks have a value.
- * @param median the mean of the middle two for an even count; NaN without values.
- * @param min NaN without values.
- * @param max NaN without values.
- * @param uncertain how many of the forks have an uncertain value, which counts like any other.
- * @param isMedianUncertain whether the median is made of one.
+ * @param count the number of forks with a value.
+ * @param median for an even count, the mean of the middle two.
+ * @param uncertainCount the number of uncertain values; they are included in the statistics.
+ * @param isMedianUncertain whether an uncertain value contributes to the median.
  */
-public record Summary(int count, double median, double min, double max, int uncertain, boolean isMedianUncertain) {
-    /** A summary of values that are all certain. */
+public record Summary(int count, double median, double min, double max, int uncertainCount, boolean isMedianUncertain) {
+    /** Creates a summary without uncertain values. */
     public Summary(final int count, final double median, final double min, final double max) {
         this(count, median, min, max, 0, false);
     }
 
-    /**
-     * {@return their summary}
-     *
-     * @param values one per fork; what is not finite is left out.
-     */
+    /** Summarizes one value per fork, skipping non-finite values. */
     public static Summary of(final double... values) {
         return of(values, new boolean[values.length]);
     }
 
     /**
-     * {@return their summary}
+     * Summarizes one value per fork, skipping non-finite values.
      *
-     * @param values one per fork; what is not finite is left out.
-     * @param isUncertain for each value whether it is uncertain.
+     * @param isUncertain whether the value at the same index is uncertain.
      */
     public static Summary of(final double[] values, final boolean[] isUncertain) {
         final int[] sorted = IntStream.range(0, values.length)
@@ -57,7 +50,7 @@ public record Summary(int count, double median, double min, double max, int unce
                 isUncertain[lower] || isUncertain[upper]);
     }
 
-    /** {@return true if at least one fork has a value} */
+    /** Returns whether at least one fork has a value. */
     public boolean isPresent() {
         return count > 0;
     }

@@ -1,4 +1,7 @@
-/** The statistics of record: paired ratios with their intervals, corrections for many tests, what could be detected. */
+/**
+ * Statistics: ratio estimates with confidence intervals, multiple-testing correction, power, and change-point
+ * detection.
+ */
 @NullMarked
 package io.fizeau.results.stats;
 

@@ -7,8 +7,6 @@ import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.store.Ingestion.RunTarget;
-import io.fizeau.results.store.RunRecords.RecordSink;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,80 +29,68 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the tables of the runs that are named, and of no other, as CSV: each time anew. */
+/** Exports the tables of the given runs as CSV, replacing any previous export. */
 public final class CsvExport {
     private CsvExport() {}
 
     /**
-     * Writes {@code runs.csv}, {@code rows.csv} and the others, and {@code colours.json}. Each file appears whole; none changes if no run could be read.
+     * Writes one CSV file per {@link StoreTable}, and {@code colours.json}. Each file is replaced atomically; none
+     * changes if no run is readable.
      *
      * @param locations run folders and JMH JSON files.
-     * @param folder where the files go.
-     * @param progress is told how far it is.
-     * @return what became of the runs.
-     * @throws ResultsException if the folder cannot be written to.
+     * @throws ResultsException if the directory is not writable.
      */
-    public static ExportReport write(final List<Path> locations, final Path folder, final Progress progress) {
-        try (CsvFiles files = new CsvFiles(folder)) {
-            final ExportReport report = new Ingestion(new CsvTarget(files), progress).of(locations);
-            if (report.read() > 0) {
+    public static ExportReport write(final List<Path> locations, final Path directory, final ExportProgress progress) {
+        try (CsvFiles files = new CsvFiles(directory)) {
+            final ExportReport report = new Ingestion(new CsvTarget(files), progress).ingestAll(locations);
+            if (report.readCount() > 0) {
                 files.publish();
-                PartFiles.copyColours(folder);
+                PartFiles.copyColours(directory);
             }
             return report;
         }
     }
 
-    private record CsvTarget(CsvFiles sink, Map<String, String> names) implements RunTarget {
+    private record CsvTarget(CsvFiles sink, Map<String, String> runNamesByHash) implements RunTarget {
         CsvTarget(final CsvFiles sink) {
             this(sink, new HashMap<>());
         }
 
         @Override
-        public boolean holds(final Source source) {
+        public boolean isUpToDate(final IngestSource source) {
             return false;
         }
 
         @Override
-        public Optional<String> sameAs(final Source source, final String hash) {
-            return Optional.ofNullable(names.get(hash));
+        public Optional<String> findDuplicate(final IngestSource source, final String hash) {
+            return Optional.ofNullable(runNamesByHash.get(hash));
         }
 
         @Override
-        public List<String> accept(final Source source, final String hash, final Run run) {
+        public List<String> accept(final IngestSource source, final String hash, final Run run) {
             final List<String> problems = sink.addRun(run, source.name());
-            names.put(hash, source.name());
+            runNamesByHash.put(hash, source.name());
             return problems;
         }
     }
 
     /**
-     * What became of the runs of an export.
-     *
-     * @param read how many were read.
-     * @param unchanged how many were there already.
-     * @param removed how many were removed because their folder is gone.
-     * @param notices what a user should know, one line each; nothing is missing from the tables for them.
-     * @param problems what could not be used, one line each, so that the tables lack it.
-     */
-    public record ExportReport(int read, int unchanged, int removed, List<String> notices, List<String> problems) {}
-
-    /**
-     * The tables as CSV files of one folder. They are written aside and take their names together in {@link #publish}; closing without it
-     * leaves what was there before. One thread.
+     * The CSV files of one export. They are written to a staging directory and moved into place by {@link #publish};
+     * closing without publishing keeps the previous files. Not thread-safe.
      */
     private static final class CsvFiles implements RecordSink, AutoCloseable {
 
-        private final Path folder;
+        private final Path directory;
         private final Map<StoreTable, BufferedWriter> writers = new EnumMap<>(StoreTable.class);
         private final List<FileChannel> channels = new ArrayList<>();
 
         /**
-         * @param folder where they go; made if it is not there.
-         * @throws ResultsException if it cannot be written to.
+         * Creates the directory if necessary.
+         *
+         * @throws ResultsException if it is not writable.
          */
-        CsvFiles(final Path folder) {
-            this.folder = folder;
+        CsvFiles(final Path directory) {
+            this.directory = directory;
             try {
                 for (final StoreTable table : StoreTable.values()) {
                     requireReplaceable(table);
@@ -112,7 +98,7 @@ public final class CsvExport {
                 ScratchDirectory.recreate(staging());
                 for (final StoreTable table : StoreTable.values()) {
                     final FileChannel channel = FileChannel.open(
-                            aside(table),
+                            stagedFile(table),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.TRUNCATE_EXISTING,
                             StandardOpenOption.WRITE,
@@ -126,13 +112,13 @@ public final class CsvExport {
                 }
             } catch (final IOException e) {
                 close();
-                throw ResultsException.unwritable(folder, e);
+                throw ResultsException.unwritable(directory, e);
             }
         }
 
         /** The user names only the directory, so a file in it is replaced only if it has the header of an export. */
         private void requireReplaceable(final StoreTable table) throws IOException {
-            final Path file = folder.resolve(table.label() + ".csv");
+            final Path file = directory.resolve(table.label() + ".csv");
             if (Files.isRegularFile(file) && Files.size(file) > 0) {
                 final byte[] header = Csv.line(table.columns()).getBytes(StandardCharsets.UTF_8);
                 try (InputStream in = Files.newInputStream(file)) {
@@ -198,14 +184,14 @@ public final class CsvExport {
                     : value.toString();
         }
 
-        /** Gives all files their names. */
+        /** Moves all staged files into place. */
         void publish() {
             try {
                 for (final BufferedWriter writer : writers.values()) {
                     writer.close();
                 }
                 for (final StoreTable table : StoreTable.values()) {
-                    OutputFile.publish(aside(table), folder.resolve(table.label() + ".csv"));
+                    OutputFile.publish(stagedFile(table), directory.resolve(table.label() + ".csv"));
                 }
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
@@ -227,10 +213,10 @@ public final class CsvExport {
         }
 
         private Path staging() {
-            return folder.resolve(".csv-staging");
+            return directory.resolve(".csv-staging");
         }
 
-        private Path aside(final StoreTable table) {
+        private Path stagedFile(final StoreTable table) {
             return staging().resolve(table.label() + ".csv");
         }
     }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** A DuckDB in memory, with limits: it keeps no file of its own. One thread. */
+/** An in-memory DuckDB instance with a memory limit. Not thread-safe. */
 final class DuckDb implements AutoCloseable {
-    /** With the heap of a JVM beside it, all stays below 1 GiB. */
-    private static final String MEMORY = "300MB";
+    /** Keeps the total, including the JVM heap, below 1 GiB. */
+    private static final String MEMORY_LIMIT = "300MB";
 
     private final Connection connection;
 
@@ -22,22 +22,24 @@ final class DuckDb implements AutoCloseable {
     }
 
     /**
-     * {@return a new one}
+     * Opens a new instance.
      *
-     * @param spill where it may put what does not fit into memory; made when it is needed. Empty disables spilling.
+     * @param spillDirectory the directory for data that exceeds the memory limit, created on demand; an empty path disables
+     *     spilling.
      * @throws ResultsException if DuckDB cannot run on this platform.
      */
-    static DuckDb open(final Path spill) {
+    static DuckDb open(final Path spillDirectory) {
         final Properties settings = new Properties();
-        settings.setProperty("memory_limit", MEMORY);
-        settings.setProperty("temp_directory", spill.toString());
+        settings.setProperty("memory_limit", MEMORY_LIMIT);
+        settings.setProperty("temp_directory", spillDirectory.toString());
         settings.setProperty("autoinstall_known_extensions", "false");
         settings.setProperty("autoload_known_extensions", "false");
         settings.setProperty("jdbc_stream_results", "true");
         try {
             return new DuckDb(DriverManager.getConnection("jdbc:duckdb:", settings));
         } catch (final SQLException | LinkageError e) {
-            throw new ResultsException("DuckDB cannot run here (" + e + "): 'fizeau export --format csv' needs none");
+            throw new ResultsException(
+                    "DuckDB cannot run here (" + e + "): use 'fizeau export --format csv', which does not need it");
         }
     }
 
@@ -45,7 +47,7 @@ final class DuckDb implements AutoCloseable {
         return connection;
     }
 
-    /** Runs a statement that is right by construction, and returns how many lines it wrote, if it wrote any. */
+    /** Executes an internally generated statement and returns its update count. */
     long execute(final String sql) {
         try (Statement statement = connection.createStatement()) {
             return statement.executeUpdate(sql);
@@ -55,14 +57,13 @@ final class DuckDb implements AutoCloseable {
     }
 
     /**
-     * {@return what DuckDB says in one line} It says what is wrong first, then what may have been meant, then shows the place. When
-     * memory runs out while a result is streamed, it only says that there is no result.
-     *
-     * @param e what it threw.
+     * Condenses a DuckDB error to one line, keeping the error and suggestions and dropping the source excerpt. If
+     * memory runs out while streaming, DuckDB reports only an invalid result set.
      */
     static String message(final SQLException e) {
         if (String.valueOf(e.getMessage()).contains("Invalid result set")) {
-            return "the query needs more than " + MEMORY + " of memory, or more disk than there is: make it smaller";
+            return "the query needs more than " + MEMORY_LIMIT
+                    + " of memory, or more disk space than is available: simplify it";
         }
         return String.valueOf(e.getMessage())
                 .lines()
@@ -72,20 +73,20 @@ final class DuckDb implements AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
-    /** {@return the text as SQL has it} */
-    static String quoted(final String text) {
+    /** Returns the text as a quoted SQL string literal. */
+    static String sqlLiteral(final String text) {
         return '\'' + text.replace("'", "''") + '\'';
     }
 
-    /** {@return the files as one relation} */
+    /** Returns an SQL expression that reads the Parquet files as one relation. */
     static String files(final List<Path> files) {
         return files.stream()
-                .map(file -> quoted(file.toString()))
+                .map(file -> sqlLiteral(file.toString()))
                 .collect(Collectors.joining(
                         ", ",
                         "read_parquet([",
                         "], hive_partitioning = true, hive_types_autocast = false,"
-                                // A part from before a column was added has no value in it.
+                                // Older parts may lack columns that were added later.
                                 + " union_by_name = true)"));
     }
 

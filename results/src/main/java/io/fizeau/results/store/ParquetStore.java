@@ -3,8 +3,6 @@ package io.fizeau.results.store;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.store.CsvExport.ExportReport;
-import io.fizeau.results.store.Ingestion.RunTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -29,108 +27,111 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs as Parquet, in partitions by month: {@code forks/month=2026-11/000007.parquet}. Only what is new or has changed is read; the ledger
- * is replaced last, so that whoever reads sees all of a batch or nothing, and an export that is interrupted leaves what it had finished.
- * One thread and, by a lock, one process at a time.
+ * A Parquet store of runs, partitioned by month: {@code forks/month=2026-11/000007.parquet}. Updates are incremental.
+ * The catalog is replaced last, so each batch becomes visible atomically and an interrupted export keeps its completed
+ * batches. Not thread-safe; a file lock excludes other writers.
  */
 public final class ParquetStore implements RunTarget, AutoCloseable {
-    /** So many lines wait in memory before they are written. */
-    private static final long BATCH_LINES = 300_000;
-    /** Parts below a batch are put together when there are more of them than this in a month. */
-    private static final int MOST_SMALL_PARTS = 8;
+    /** The number of records that are buffered before a batch is written. */
+    private static final long BATCH_RECORDS = 300_000;
+    /** A month is compacted when it has more parts than this that are smaller than a batch. */
+    private static final int MAX_SMALL_PARTS = 8;
 
     private static final Pattern MONTH = Pattern.compile("(\\d{4})-?(\\d{2})-?\\d{2}T.*");
 
-    private final Path folder;
+    private final Path directory;
     private final FileChannel lock;
     private final DuckDb duckDb;
     private final PartFiles files;
     private final TableAppenders tables;
-    private final Map<String, StoreLedger.Part> parts = new LinkedHashMap<>();
-    private final Map<String, StoreLedger.Entry> runs = new TreeMap<>();
-    private final Map<String, String> names = new HashMap<>();
-    /** Runs in memory, by month. */
-    private final Map<String, Map<String, StoreLedger.Entry>> pending = new TreeMap<>();
+    private final Map<String, StorePart> parts = new LinkedHashMap<>();
+    private final Map<String, StoredRun> runs = new TreeMap<>();
+    private final Map<String, String> runNamesByHash = new HashMap<>();
+    /** The buffered runs, by month. */
+    private final Map<String, Map<String, StoredRun>> pending = new TreeMap<>();
 
-    private int next;
+    private int nextPartNumber;
 
-    private ParquetStore(final Path folder, final FileChannel lock, final DuckDb duckDb, final StoreLedger ledger) {
-        this.folder = folder;
+    private ParquetStore(
+            final Path directory, final FileChannel lock, final DuckDb duckDb, final StoreCatalog catalog) {
+        this.directory = directory;
         this.lock = lock;
         this.duckDb = duckDb;
-        files = new PartFiles(folder, duckDb);
+        files = new PartFiles(directory, duckDb);
         tables = new TableAppenders(duckDb);
-        next = ledger.next();
-        ledger.parts().forEach(part -> parts.put(part.name(), part));
-        ledger.runs().forEach(entry -> {
+        nextPartNumber = catalog.next();
+        catalog.parts().forEach(part -> parts.put(part.name(), part));
+        catalog.runs().forEach(entry -> {
             runs.put(entry.run(), entry);
-            names.put(entry.hash(), entry.run());
+            runNamesByHash.put(entry.hash(), entry.run());
         });
     }
 
     /**
-     * Brings a store up to date.
+     * Adds new and changed runs to a store.
      *
-     * @param locations run folders and JMH JSON files; what is in the store besides stays there.
-     * @param folder of the store; made if it is not there.
-     * @param prune whether runs leave the store whose folder is gone.
-     * @param progress is told how far it is.
-     * @return what became of the runs.
-     * @throws ResultsException if the folder cannot be written to or another process writes to it.
+     * @param locations run folders and JMH JSON files; other runs in the store are kept.
+     * @param directory the store directory; created if necessary.
+     * @param prune whether to remove runs whose run folder no longer exists.
+     * @throws ResultsException if the directory is not writable or another process has locked it.
      */
     public static ExportReport update(
-            final List<Path> locations, final Path folder, final boolean prune, final Progress progress) {
-        try (ParquetStore store = open(folder)) {
-            final Set<String> gone = prune ? store.gone() : Set.of();
-            // Before anything is read: a run that was moved is not the same as one that goes.
-            store.commit(gone);
-            store.names.values().removeAll(gone);
-            final ExportReport report = new Ingestion(store, progress).of(locations);
+            final List<Path> locations, final Path directory, final boolean prune, final ExportProgress progress) {
+        try (ParquetStore store = open(directory)) {
+            final Set<String> deletedRuns = prune ? store.deletedRuns() : Set.of();
+            // Prune first, so that a moved run is not treated as a duplicate of its old entry.
+            store.commit(deletedRuns);
+            store.runNamesByHash.values().removeAll(deletedRuns);
+            final ExportReport report = new Ingestion(store, progress).ingestAll(locations);
             store.commit(Set.of());
             store.compact();
-            PartFiles.copyColours(folder);
+            PartFiles.copyColours(directory);
             return new ExportReport(
-                    report.read(), report.unchanged(), gone.size(), report.notices(), report.problems());
+                    report.readCount(),
+                    report.unchangedCount(),
+                    deletedRuns.size(),
+                    report.notices(),
+                    report.problems());
         }
     }
 
-    static ParquetStore open(final Path folder) {
+    static ParquetStore open(final Path directory) {
         FileChannel lock = null;
         try {
-            Files.createDirectories(folder);
-            lock = FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            Files.createDirectories(directory);
+            lock = FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (lock.tryLock() == null) {
                 throw new OverlappingFileLockException();
             }
-            final Optional<StoreLedger> ledger = StoreLedger.read(folder);
-            if (ledger.isEmpty() && !PartFiles.parquet(folder).isEmpty()) {
-                throw new ResultsException(folder
-                        + ": holds Parquet files and no store.json that says what they are: take another folder with"
+            final Optional<StoreCatalog> catalog = StoreCatalog.read(directory);
+            if (catalog.isEmpty() && !PartFiles.listParquetFiles(directory).isEmpty()) {
+                throw new ResultsException(directory
+                        + ": contains Parquet files but no store.json: choose another directory with"
                         + " --out, or remove this one and export again");
             }
-            ScratchDirectory.recreate(PartFiles.aside(folder));
+            ScratchDirectory.recreate(PartFiles.stagingDirectory(directory));
             final ParquetStore store = new ParquetStore(
-                    folder,
+                    directory,
                     lock,
-                    DuckDb.open(PartFiles.aside(folder).resolve("spill")),
-                    ledger.orElseGet(() -> new StoreLedger(1, List.of(), List.of())));
-            store.files.removeOthers(store.parts.keySet());
+                    DuckDb.open(PartFiles.stagingDirectory(directory).resolve("spill")),
+                    catalog.orElseGet(() -> new StoreCatalog(1, List.of(), List.of())));
+            store.files.deleteAllExcept(store.parts.keySet());
             return store;
         } catch (final OverlappingFileLockException e) {
             close(lock);
-            throw new ResultsException(folder + ": another export writes to it; try again when it is done");
+            throw new ResultsException(directory + ": is locked by another export; try again when it has finished");
         } catch (final ResultsException e) {
             close(lock);
             throw e;
         } catch (final IOException e) {
             close(lock);
-            throw ResultsException.unwritable(folder, e);
+            throw ResultsException.unwritable(directory, e);
         }
     }
 
     @Override
-    public boolean holds(final Source source) {
-        final StoreLedger.Entry entry = runs.get(source.name());
+    public boolean isUpToDate(final IngestSource source) {
+        final StoredRun entry = runs.get(source.name());
         if (entry == null) {
             return false;
         }
@@ -138,19 +139,19 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
             return true;
         }
         if (!entry.location().equals(source.location().toString()) && Files.exists(Path.of(entry.location()))) {
-            throw new ResultsException(source.location() + ": left out, for the store holds another run of that name, "
-                    + entry.location());
+            throw new ResultsException(source.location()
+                    + ": skipped, because the store contains another run with the same name: " + entry.location());
         }
         return false;
     }
 
     @Override
-    public Optional<String> sameAs(final Source source, final String hash) {
-        return Optional.ofNullable(names.get(hash)).filter(name -> !name.equals(source.name()));
+    public Optional<String> findDuplicate(final IngestSource source, final String hash) {
+        return Optional.ofNullable(runNamesByHash.get(hash)).filter(name -> !name.equals(source.name()));
     }
 
     @Override
-    public List<String> accept(final Source source, final String hash, final Run run) {
+    public List<String> accept(final IngestSource source, final String hash, final Run run) {
         final List<String> problems;
         try {
             problems = ResultsException.isolate(run.location(), () -> RunRecords.write(run, source.name(), tables));
@@ -163,9 +164,9 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         pending.computeIfAbsent(month(run, source.name()), month -> new TreeMap<>())
                 .put(
                         source.name(),
-                        new StoreLedger.Entry(source.name(), source.location().toString(), source.stamp(), hash, ""));
-        names.put(hash, source.name());
-        if (tables.lines() >= BATCH_LINES) {
+                        new StoredRun(source.name(), source.location().toString(), source.stamp(), hash, ""));
+        runNamesByHash.put(hash, source.name());
+        if (tables.recordCount() >= BATCH_RECORDS) {
             commit(Set.of());
         }
         return problems;
@@ -179,30 +180,30 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
                 : named.matches() ? named.group(1) + '-' + named.group(2) : "unknown";
     }
 
-    private Set<String> gone() {
+    private Set<String> deletedRuns() {
         return runs.entrySet().stream()
                 .filter(run -> !Files.exists(Path.of(run.getValue().location())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Writes what is in memory, takes out what it replaces, and makes both visible. */
-    private void commit(final Set<String> gone) {
-        final Set<String> out = new TreeSet<>(gone);
-        pending.values().forEach(batch -> out.addAll(batch.keySet()));
-        out.retainAll(runs.keySet());
-        if (pending.isEmpty() && out.isEmpty()) {
+    /** Writes the buffered runs, removes replaced and deleted runs, and publishes the result atomically. */
+    private void commit(final Set<String> deletedRuns) {
+        final Set<String> removedRuns = new TreeSet<>(deletedRuns);
+        pending.values().forEach(batch -> removedRuns.addAll(batch.keySet()));
+        removedRuns.retainAll(runs.keySet());
+        if (pending.isEmpty() && removedRuns.isEmpty()) {
             return;
         }
-        for (final String part : partsOf(out)) {
-            rewrite(part, out);
+        for (final String part : partsOf(removedRuns)) {
+            rewrite(part, removedRuns);
         }
-        out.forEach(runs::remove);
+        removedRuns.forEach(runs::remove);
         tables.finish();
         pending.forEach((month, batch) -> write(
                 month,
                 batch,
-                table -> "SELECT * FROM " + table.label() + " WHERE run IN (" + list(batch.keySet()) + ')'));
+                table -> "SELECT * FROM " + table.label() + " WHERE run IN (" + sqlList(batch.keySet()) + ')'));
         pending.clear();
         tables.clear();
         publish();
@@ -215,46 +216,47 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Writes the runs of a part that stay to a new one. */
-    private void rewrite(final String name, final Set<String> out) {
-        final StoreLedger.Part part = Objects.requireNonNull(parts.remove(name));
-        final Map<String, StoreLedger.Entry> staying = in(Set.of(name));
-        staying.keySet().removeAll(out);
-        if (!staying.isEmpty()) {
+    /** Copies the remaining runs of a part to a new part. */
+    private void rewrite(final String name, final Set<String> removedRuns) {
+        final StorePart part = Objects.requireNonNull(parts.remove(name));
+        final Map<String, StoredRun> retained = runsInParts(Set.of(name));
+        retained.keySet().removeAll(removedRuns);
+        if (!retained.isEmpty()) {
             write(
                     part.month(),
-                    staying,
-                    table -> files.all(List.of(part), table) + " WHERE run NOT IN (" + list(out) + ')');
+                    retained,
+                    table ->
+                            files.selectAll(List.of(part), table) + " WHERE run NOT IN (" + sqlList(removedRuns) + ')');
         }
     }
 
-    private Map<String, StoreLedger.Entry> in(final Set<String> partNames) {
-        final Map<String, StoreLedger.Entry> found = new TreeMap<>(runs);
+    private Map<String, StoredRun> runsInParts(final Set<String> partNames) {
+        final Map<String, StoredRun> found = new TreeMap<>(runs);
         found.values().removeIf(entry -> !partNames.contains(entry.part()));
         return found;
     }
 
     private void write(
-            final String month, final Map<String, StoreLedger.Entry> batch, final Function<StoreTable, String> source) {
-        final String name = String.format(Locale.ROOT, "%06d", next++);
+            final String month, final Map<String, StoredRun> batch, final Function<StoreTable, String> source) {
+        final String name = String.format(Locale.ROOT, "%06d", nextPartNumber++);
         parts.put(name, files.write(name, month, source));
-        batch.forEach((run, entry) -> runs.put(run, entry.in(name)));
+        batch.forEach((run, entry) -> runs.put(run, entry.withPart(name)));
     }
 
-    private static String list(final Set<String> names) {
-        return names.stream().map(DuckDb::quoted).collect(Collectors.joining(", "));
+    private static String sqlList(final Set<String> names) {
+        return names.stream().map(DuckDb::sqlLiteral).collect(Collectors.joining(", "));
     }
 
-    /** Puts small parts of a month together, so that there are never many files to open. */
+    /** Merges the small parts of each month to limit the number of files. */
     private void compact() {
-        final Map<String, List<StoreLedger.Part>> small = parts.values().stream()
-                .filter(part -> part.lines() < BATCH_LINES)
-                .collect(Collectors.groupingBy(StoreLedger.Part::month, TreeMap::new, Collectors.toList()));
-        small.values().removeIf(ofMonth -> ofMonth.size() <= MOST_SMALL_PARTS);
-        small.forEach((month, ofMonth) -> {
+        final Map<String, List<StorePart>> small = parts.values().stream()
+                .filter(part -> part.lines() < BATCH_RECORDS)
+                .collect(Collectors.groupingBy(StorePart::month, TreeMap::new, Collectors.toList()));
+        small.values().removeIf(monthParts -> monthParts.size() <= MAX_SMALL_PARTS);
+        small.forEach((month, monthParts) -> {
             final Set<String> partNames =
-                    ofMonth.stream().map(StoreLedger.Part::name).collect(Collectors.toSet());
-            write(month, in(partNames), table -> files.all(ofMonth, table));
+                    monthParts.stream().map(StorePart::name).collect(Collectors.toSet());
+            write(month, runsInParts(partNames), table -> files.selectAll(monthParts, table));
             parts.keySet().removeAll(partNames);
         });
         if (!small.isEmpty()) {
@@ -264,11 +266,11 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
 
     private void publish() {
         try {
-            new StoreLedger(next, parts.values(), runs.values()).write(folder);
+            new StoreCatalog(nextPartNumber, parts.values(), runs.values()).write(directory);
         } catch (final IOException e) {
-            throw ResultsException.unwritable(folder, e);
+            throw ResultsException.unwritable(directory, e);
         }
-        files.removeOthers(parts.keySet());
+        files.deleteAllExcept(parts.keySet());
     }
 
     @Override
@@ -276,9 +278,9 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         tables.close();
         duckDb.close();
         try {
-            ScratchDirectory.delete(PartFiles.aside(folder));
+            ScratchDirectory.delete(PartFiles.stagingDirectory(directory));
         } catch (final IOException e) {
-            throw ResultsException.unwritable(folder, e);
+            throw ResultsException.unwritable(directory, e);
         } finally {
             close(lock);
         }

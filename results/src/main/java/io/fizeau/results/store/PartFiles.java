@@ -17,109 +17,110 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes and removes the Parquet files of parts. Each is written aside and moved, so that it appears whole. One thread. */
+/**
+ * Writes and deletes the Parquet files of parts. Each file is staged and then moved into place atomically. Not
+ * thread-safe.
+ */
 final class PartFiles {
-    private static final String COLOURS = "colours.json";
-    private static final String ASIDE = ".aside";
-    private static final String ENDING = ".parquet";
+    private static final String COLOURS_FILE = "colours.json";
+    private static final String STAGING_DIRECTORY = ".aside";
+    private static final String EXTENSION = ".parquet";
     private static final Pattern PART_FILE = Pattern.compile("month=[^/]+/(\\d{6,})\\.parquet$");
 
-    private final Path folder;
+    private final Path directory;
     private final DuckDb duckDb;
 
-    PartFiles(final Path folder, final DuckDb duckDb) {
-        this.folder = folder;
+    PartFiles(final Path directory, final DuckDb duckDb) {
+        this.directory = directory;
         this.duckDb = duckDb;
     }
 
-    /** {@return where work is done that is worth nothing once it is over} */
-    static Path aside(final Path folder) {
-        return folder.resolve(ASIDE);
+    /** Returns the scratch directory of a store. */
+    static Path stagingDirectory(final Path directory) {
+        return directory.resolve(STAGING_DIRECTORY);
     }
 
     /**
-     * Writes a part.
+     * Writes one file per table for a new part.
      *
-     * @param name of its files.
-     * @param month its partition.
-     * @param source what a table's file is to hold: a query without an order.
-     * @return the part.
+     * @param month the partition.
+     * @param source returns the query for a table, without ORDER BY.
      */
-    StoreLedger.Part write(final String name, final String month, final Function<StoreTable, String> source) {
-        final StoreLedger.Part part = new StoreLedger.Part(name, month, 0);
-        long lines = 0;
+    StorePart write(final String name, final String month, final Function<StoreTable, String> source) {
+        final StorePart part = new StorePart(name, month, 0);
+        long recordCount = 0;
         try {
             for (final StoreTable table : StoreTable.values()) {
-                final Path aside = part.file(aside(folder), table);
-                final Path file = part.file(folder, table);
-                Files.createDirectories(aside.getParent());
+                final Path stagedFile = part.file(stagingDirectory(directory), table);
+                final Path file = part.file(directory, table);
+                Files.createDirectories(stagedFile.getParent());
                 Files.createDirectories(file.getParent());
-                lines += duckDb.execute("COPY (" + source.apply(table) + order(table) + ") TO "
-                        + DuckDb.quoted(aside.toString()) + " (FORMAT parquet, COMPRESSION zstd)");
-                OutputFile.publish(aside, file);
+                recordCount += duckDb.execute("COPY (" + source.apply(table) + orderByClause(table) + ") TO "
+                        + DuckDb.sqlLiteral(stagedFile.toString()) + " (FORMAT parquet, COMPRESSION zstd)");
+                OutputFile.publish(stagedFile, file);
             }
         } catch (final IOException e) {
-            throw ResultsException.unwritable(folder, e);
+            throw ResultsException.unwritable(directory, e);
         }
-        return new StoreLedger.Part(name, month, lines);
+        return new StorePart(name, month, recordCount);
     }
 
-    /** Lines that are asked for together lie together, so that a query for one metric skips the others. */
-    private static String order(final StoreTable table) {
+    /** Clusters records by the usual filter columns, so that a query for one metric can skip the others. */
+    private static String orderByClause(final StoreTable table) {
         return switch (table) {
             case FORKS -> " ORDER BY metric, run, row, fork";
             case PERCENTILES -> " ORDER BY latency, run, row, fork, percentile";
             case ROWS, FINDINGS -> " ORDER BY run, row";
-            case RUNS, VARIANTS, EDGES -> " ORDER BY run";
+            case RUNS, VARIANTS, BRACKETS -> " ORDER BY run";
         };
     }
 
-    /** {@return the lines of some parts} */
-    String all(final List<StoreLedger.Part> parts, final StoreTable table) {
+    /** Returns a query for all records of a table in the given parts. */
+    String selectAll(final List<StorePart> parts, final StoreTable table) {
         return "SELECT * EXCLUDE (month) FROM "
                 + DuckDb.files(
-                        parts.stream().map(part -> part.file(folder, table)).toList());
+                        parts.stream().map(part -> part.file(directory, table)).toList());
     }
 
     /** Deletes the files of all other parts. Keeps Parquet files that are not named like a part. */
-    void removeOthers(final Set<String> parts) {
+    void deleteAllExcept(final Set<String> parts) {
         try {
-            for (final Path file : parquet(folder)) {
+            for (final Path file : listParquetFiles(directory)) {
                 final Matcher name = PART_FILE.matcher(file.toUri().getPath());
                 if (name.find() && !parts.contains(name.group(1))) {
                     Files.delete(file);
                 }
             }
         } catch (final IOException e) {
-            throw ResultsException.unwritable(folder, e);
+            throw ResultsException.unwritable(directory, e);
         }
     }
 
-    /** {@return all Parquet files where those of a store would be} */
-    static List<Path> parquet(final Path folder) throws IOException {
+    /** Returns all Parquet files in the table directories of a store. */
+    static List<Path> listParquetFiles(final Path directory) throws IOException {
         final List<Path> found = new ArrayList<>();
         for (final StoreTable table : StoreTable.values()) {
-            final Path root = folder.resolve(table.label());
+            final Path root = directory.resolve(table.label());
             if (Files.isDirectory(root)) {
                 try (Stream<Path> files = Files.walk(root, 2)) {
-                    files.filter(file -> file.toString().endsWith(ENDING)).forEach(found::add);
+                    files.filter(file -> file.toString().endsWith(EXTENSION)).forEach(found::add);
                 }
             }
         }
         return found;
     }
 
-    /** Puts the colours of the transports beside the tables, so that a transport has the same in the report and in a notebook. */
-    static void copyColours(final Path folder) {
-        final Path file = folder.resolve(COLOURS);
+    /** Copies the transport colours next to the tables, so that notebooks use the same colours as the report. */
+    static void copyColours(final Path directory) {
+        final Path file = directory.resolve(COLOURS_FILE);
         try (InputStream colours = Objects.requireNonNull(
-                PartFiles.class.getResourceAsStream("/io/fizeau/results/report/" + COLOURS), "the jar holds it")) {
+                PartFiles.class.getResourceAsStream("/io/fizeau/results/report/" + COLOURS_FILE), "missing resource")) {
             // An existing file may be the user's, or contain the user's edits.
             if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 OutputFile.write(file, new String(colours.readAllBytes(), StandardCharsets.UTF_8));
             }
         } catch (final IOException e) {
-            throw ResultsException.unwritable(folder, e);
+            throw ResultsException.unwritable(directory, e);
         }
     }
 }

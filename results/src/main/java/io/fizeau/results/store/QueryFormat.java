@@ -4,182 +4,179 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Csv;
-import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.NumberFormats;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The forms in which the answer to a query can be had. */
+/** The output formats of a query result. */
 public enum QueryFormat {
     /** For a terminal. */
     TEXT,
     /** For a notebook. */
     CSV,
-    /** For a program: an array with an object for each line. */
+    /** For a program: an array with one object per row. */
     JSON;
 
     /**
-     * Asks, and writes the answer.
+     * Executes a query and writes its result.
      *
-     * @param question what is asked.
-     * @param out takes the answer.
-     * @param mostLines how many lines a terminal gets at most, 0 for all; a file always gets all.
-     * @param columns how wide the terminal is.
+     * @param maxRows the max number of rows in text output, or 0 for all; the other formats are always complete.
+     * @param screenColumns the terminal width.
      */
-    public void write(final Question question, final PrintWriter out, final int mostLines, final int columns) {
+    public void write(final QueryAction query, final PrintWriter out, final int maxRows, final int screenColumns) {
         switch (this) {
             case TEXT -> {
-                final QueryText text = new QueryText(mostLines, columns);
-                question.ask(text);
+                final TextResultHandler text = new TextResultHandler(maxRows, screenColumns);
+                query.execute(text);
                 text.lines().forEach(out::println);
             }
-            case CSV -> question.ask(new ToCsv(out));
+            case CSV -> query.execute(new CsvResultHandler(out));
             case JSON -> {
-                final ToJson json = new ToJson(out);
-                question.ask(json);
+                final JsonResultHandler json = new JsonResultHandler(out);
+                query.execute(json);
                 json.end();
             }
         }
         out.flush();
     }
 
-    /** Something that can be asked once. */
+    /** A query that can be executed once. */
     @FunctionalInterface
-    public interface Question {
-        /**
-         * Asks.
-         *
-         * @param answer takes what comes back.
-         */
-        void ask(StoreQuery.Answer answer);
+    public interface QueryAction {
+        /** Executes the query and passes its result to the handler. */
+        void execute(QueryResultHandler handler);
     }
 
-    private record ToCsv(PrintWriter out) implements StoreQuery.Answer {
+    private record CsvResultHandler(PrintWriter out) implements QueryResultHandler {
         @Override
-        public void columns(final List<String> columns) {
+        public void onColumns(final List<String> columns) {
             out.print(Csv.line(columns));
         }
 
         @Override
-        public void line(final List<@Nullable Object> values) {
-            out.print(Csv.line(values.stream().map(QueryValues::exact).toList()));
+        public void onRow(final List<@Nullable Object> values) {
+            out.print(Csv.line(values.stream().map(QueryValues::csvText).toList()));
         }
     }
 
-    private static final class ToJson implements StoreQuery.Answer {
+    private static final class JsonResultHandler implements QueryResultHandler {
         private final PrintWriter out;
         private final List<String> names = new ArrayList<>();
-        private int lines;
+        private int rowCount;
 
-        ToJson(final PrintWriter out) {
+        JsonResultHandler(final PrintWriter out) {
             this.out = out;
         }
 
         @Override
-        public void columns(final List<String> columns) {
+        public void onColumns(final List<String> columns) {
             names.addAll(columns);
         }
 
         @Override
-        public void line(final List<@Nullable Object> values) {
+        public void onRow(final List<@Nullable Object> values) {
             final ObjectNode object = JsonNodeFactory.instance.objectNode();
             for (int i = 0; i < names.size(); i++) {
                 object.set(names.get(i), QueryValues.json(values.get(i)));
             }
-            out.print((lines++ == 0 ? "[\n" : ",\n") + object);
+            out.print((rowCount++ == 0 ? "[\n" : ",\n") + object);
         }
 
         void end() {
-            out.println(lines == 0 ? "[]" : "\n]");
+            out.println(rowCount == 0 ? "[]" : "\n]");
         }
     }
 
-    /** An answer on one screen: what does not fit is left out, and said. One thread; not reusable. */
-    private static final class QueryText implements StoreQuery.Answer {
-        /** Wider cells are cut, the more the narrower the terminal is. */
-        private static final List<Integer> WIDEST_CELLS = List.of(60, 40, 28);
+    /** Fits a result to one screen and states what was omitted. Not thread-safe or reusable. */
+    private static final class TextResultHandler implements QueryResultHandler {
+        /** The cell width limits, tried in order until all columns fit. */
+        private static final List<Integer> MAX_CELL_WIDTHS = List.of(60, 40, 28);
 
         private static final int GAP = 2;
 
-        private final int mostLines;
+        private final int maxRows;
         private final int screenColumns;
         private final List<String> names = new ArrayList<>();
-        private final List<List<@Nullable Object>> shown = new ArrayList<>();
-        private long count;
+        private final List<List<@Nullable Object>> visibleRows = new ArrayList<>();
+        private long rowCount;
 
-        QueryText(final int mostLines, final int screenColumns) {
-            this.mostLines = mostLines;
+        TextResultHandler(final int maxRows, final int screenColumns) {
+            this.maxRows = maxRows;
             this.screenColumns = screenColumns;
         }
 
         @Override
-        public void columns(final List<String> columns) {
+        public void onColumns(final List<String> columns) {
             names.addAll(columns);
         }
 
         @Override
-        public void line(final List<@Nullable Object> values) {
-            count++;
-            if (mostLines == 0 || count <= mostLines) {
-                shown.add(values);
+        public void onRow(final List<@Nullable Object> values) {
+            rowCount++;
+            if (maxRows == 0 || rowCount <= maxRows) {
+                visibleRows.add(values);
             }
         }
 
-        /** {@return the table, and what it leaves out} */
+        /** Returns the table and its footer. */
         List<String> lines() {
-            int fitting = 0;
-            int widest = 0;
-            for (final int candidate : WIDEST_CELLS) {
-                widest = candidate;
-                fitting = fitting(candidate);
-                if (fitting == names.size()) {
+            int fittingColumns = 0;
+            int maxCellWidth = 0;
+            for (final int candidate : MAX_CELL_WIDTHS) {
+                maxCellWidth = candidate;
+                fittingColumns = fittingColumns(candidate);
+                if (fittingColumns == names.size()) {
                     break;
                 }
             }
-            final Grid grid = new Grid(columns(fitting));
-            for (final List<@Nullable Object> values : shown) {
+            final Grid grid = new Grid(columns(fittingColumns));
+            for (final List<@Nullable Object> values : visibleRows) {
                 final List<String> cells = new ArrayList<>();
-                for (int i = 0; i < fitting; i++) {
-                    cells.add(cut(ControlCharacters.escaped(QueryValues.shown(values.get(i))), widest));
+                for (int i = 0; i < fittingColumns; i++) {
+                    cells.add(truncate(ControlCharacters.escape(QueryValues.displayText(values.get(i))), maxCellWidth));
                 }
                 grid.add(cells);
             }
             final List<String> lines = new ArrayList<>(grid.text());
-            lines.add(footer(fitting));
+            lines.add(footer(fittingColumns));
             return lines;
         }
 
-        private String footer(final int fitting) {
-            final boolean isCut = count > shown.size();
-            final boolean isNarrow = fitting < names.size();
-            return "(" + (isCut ? shown.size() + " of " : "") + Figures.counted(count, "line")
-                    + (isNarrow ? ", " + fitting + " of " + names.size() + " columns" : "")
-                    + (isCut ? "; --limit 0 or --format csv for all" : isNarrow ? "; --format csv for all" : "")
+        private String footer(final int fittingColumns) {
+            final boolean hasHiddenRows = rowCount > visibleRows.size();
+            final boolean hasHiddenColumns = fittingColumns < names.size();
+            return "(" + (hasHiddenRows ? visibleRows.size() + " of " : "") + NumberFormats.pluralize(rowCount, "row")
+                    + (hasHiddenColumns ? ", " + fittingColumns + " of " + names.size() + " columns" : "")
+                    + (hasHiddenRows
+                            ? "; --limit 0 or --format csv for all"
+                            : hasHiddenColumns ? "; --format csv for all" : "")
                     + ')';
         }
 
-        private Grid.Column[] columns(final int fitting) {
-            return IntStream.range(0, fitting)
+        private GridColumn[] columns(final int fittingColumns) {
+            return IntStream.range(0, fittingColumns)
                     .mapToObj(i -> {
                         final boolean isNumeric =
-                                shown.stream().anyMatch(values -> QueryValues.isNumber(values.get(i)));
-                        return isNumeric ? Grid.Column.right(names.get(i)) : Grid.Column.left(names.get(i));
+                                visibleRows.stream().anyMatch(values -> QueryValues.isNumber(values.get(i)));
+                        return isNumeric ? GridColumn.right(names.get(i)) : GridColumn.left(names.get(i));
                     })
-                    .toArray(Grid.Column[]::new);
+                    .toArray(GridColumn[]::new);
         }
 
-        /** How many columns, from the left, the screen holds; at least one. */
-        private int fitting(final int widest) {
+        /** Returns the number of leading columns that fit on the screen, at least one. */
+        private int fittingColumns(final int maxCellWidth) {
             int used = -GAP;
             for (int i = 0; i < names.size(); i++) {
                 int width = names.get(i).length();
-                for (final List<@Nullable Object> values : shown) {
+                for (final List<@Nullable Object> values : visibleRows) {
                     width = Math.max(
                             width,
-                            cut(ControlCharacters.escaped(QueryValues.shown(values.get(i))), widest)
+                            truncate(ControlCharacters.escape(QueryValues.displayText(values.get(i))), maxCellWidth)
                                     .length());
                 }
                 used += GAP + width;
@@ -190,8 +187,8 @@ public enum QueryFormat {
             return names.size();
         }
 
-        private static String cut(final String text, final int widest) {
-            return text.length() <= widest ? text : text.substring(0, widest - 1) + '\u2026';
+        private static String truncate(final String text, final int maxCellWidth) {
+            return text.length() <= maxCellWidth ? text : text.substring(0, maxCellWidth - 1) + '\u2026';
         }
     }
 }

@@ -11,15 +11,15 @@ import java.sql.Timestamp;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A value that came back from SQL, as a program or a person reads it. Stateless. */
+/** Formats SQL values for JSON, CSV and the terminal. Stateless. */
 final class QueryValues {
-    private static final MathContext SHOWN = new MathContext(6);
-    /** From here on a number is written with an exponent, for a terminal. */
-    private static final double FAR = 1e15;
+    private static final MathContext DISPLAY_PRECISION = new MathContext(6);
+    /** The magnitude from which the terminal shows an exponent. */
+    private static final double MIN_SCIENTIFIC_NOTATION = 1e15;
 
     private QueryValues() {}
 
-    /** {@return the value in JSON; null for what is absent or no finite number} */
+    /** Converts a value to JSON; SQL NULL and non-finite numbers become null. */
     static JsonNode json(final @Nullable Object value) {
         final JsonNodeFactory nodes = JsonNodeFactory.instance;
         if (value == null || (isFloating(value) && !Double.isFinite(((Number) value).doubleValue()))) {
@@ -35,8 +35,8 @@ final class QueryValues {
                 : nodes.textNode(text(value));
     }
 
-    /** {@return the value for a field of CSV, nothing lost; empty for what is absent} */
-    static String exact(final @Nullable Object value) {
+    /** Formats a value losslessly for CSV; SQL NULL becomes an empty string. */
+    static String csvText(final @Nullable Object value) {
         if (value == null) {
             return "";
         }
@@ -46,8 +46,8 @@ final class QueryValues {
         return value instanceof Map<?, ?> ? json(value).toString() : text(value);
     }
 
-    /** {@return the value for a terminal: six digits of a number that is not whole} */
-    static String shown(final @Nullable Object value) {
+    /** Formats a value for the terminal, with six significant digits for non-integers. */
+    static String displayText(final @Nullable Object value) {
         if (value == null) {
             return "-";
         }
@@ -61,11 +61,12 @@ final class QueryValues {
         if (!Double.isFinite(number)) {
             return Double.toString(number);
         }
-        if (number == Math.rint(number) && Math.abs(number) < FAR) {
+        if (number == Math.rint(number) && Math.abs(number) < MIN_SCIENTIFIC_NOTATION) {
             return Csv.number(number);
         }
-        final BigDecimal rounded = new BigDecimal(number).round(SHOWN).stripTrailingZeros();
-        return Math.abs(number) < FAR ? rounded.toPlainString() : rounded.toString();
+        final BigDecimal rounded =
+                new BigDecimal(number).round(DISPLAY_PRECISION).stripTrailingZeros();
+        return Math.abs(number) < MIN_SCIENTIFIC_NOTATION ? rounded.toPlainString() : rounded.toString();
     }
 
     private static String params(final Map<?, ?> map) {

@@ -1,20 +1,22 @@
 package io.fizeau.results.store;
 
 import io.fizeau.results.metric.Basis;
-import io.fizeau.results.metric.Measure;
-import io.fizeau.results.metric.Measures;
+import io.fizeau.results.metric.CurvePoint;
+import io.fizeau.results.metric.ForkCurve;
 import io.fizeau.results.metric.PercentileCurves;
-import io.fizeau.results.metric.PercentileCurves.ForkCurve;
-import io.fizeau.results.metric.PercentileCurves.Point;
-import io.fizeau.results.metric.PercentileCurves.RowCurves;
+import io.fizeau.results.metric.RowCurves;
+import io.fizeau.results.metric.RowMetric;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.InterleavedPair;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Network;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportEntry;
+import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.Validity;
@@ -27,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a run into the lines of the tables. Computes nothing of its own: measures and verdicts come from where all commands have them. */
+/** Converts a run to table records, using the same metrics and validity rules as all other commands. */
 final class RunRecords {
     private final Run run;
     private final String name;
@@ -41,25 +43,23 @@ final class RunRecords {
     }
 
     /**
-     * Writes all lines of a run; that of the table of runs is the last.
+     * Writes all records of a run, ending with its record in the {@code runs} table.
      *
-     * @param run any run that could be read.
-     * @param name by which the tables know it.
-     * @param sink takes the lines.
-     * @return what could not be read, one line each: the curves of the logs concerned are missing.
+     * @param name the key of the run in the tables.
+     * @return one line per unreadable log, whose curves are then missing.
      */
     static List<String> write(final Run run, final String name, final RecordSink sink) {
         final RunRecords records = new RunRecords(run, name, sink);
         for (int i = 0; i < run.rows().size(); i++) {
-            records.row(i, run.rows().get(i));
+            records.addRow(i, run.rows().get(i));
         }
-        run.manifest().sweep().ifPresent(sweep -> sweep.edges().forEach(records::edge));
-        run.manifest().comparison().variants().forEach(records::variant);
-        records.run();
+        run.manifest().sweep().ifPresent(sweep -> sweep.brackets().forEach(records::addBracket));
+        run.manifest().comparison().variants().forEach(records::addVariant);
+        records.addRun();
         return records.problems;
     }
 
-    private void run() {
+    private void addRun() {
         final Manifest manifest = run.manifest();
         final Map<String, String> build = manifest.build();
         final Network network = Network.of(manifest);
@@ -76,16 +76,16 @@ final class RunRecords {
                 text(build.getOrDefault("version", "")),
                 text(Manifest.commit(build)),
                 text(manifest.host().getOrDefault("cpuModel", "")),
-                whole(new RowKey("", manifest.host()).number("availableProcessors")),
+                roundedOrNull(new RowKey("", manifest.host()).number("availableProcessors")),
                 text(manifest.host().getOrDefault("kernel", "")),
                 text(manifest.jvm().getOrDefault("javaVersion", "")),
                 text(String.join(" ", manifest.commandLine())),
-                text(manifest.interleaved().map(Manifest.Interleaved::id).orElse("")),
-                text(manifest.interleaved().map(Manifest.Interleaved::side).orElse("")),
+                text(manifest.interleaved().map(InterleavedPair::id).orElse("")),
+                text(manifest.interleaved().map(InterleavedPair::side).orElse("")),
                 network.hosts().isEmpty() ? null : network.toString());
     }
 
-    private void variant(final Variant variant) {
+    private void addVariant(final Variant variant) {
         final ComparisonPlan plan = run.manifest().comparison();
         sink.add(
                 StoreTable.VARIANTS,
@@ -107,10 +107,10 @@ final class RunRecords {
                 variant.server());
     }
 
-    private void row(final long index, final Row row) {
+    private void addRow(final long index, final Row row) {
         final RowKey key = row.key();
         final Validity validity = Validity.of(run, row);
-        final long ok = row.okForks().size();
+        final long successfulForkCount = row.successfulForks().size();
         sink.add(
                 StoreTable.ROWS,
                 name,
@@ -120,55 +120,55 @@ final class RunRecords {
                 text(row.mode()),
                 text(key.variant()),
                 text(key.transport()),
-                run.transport(key).map(TransportEntry::regime).orElse(null),
-                whole(key.number("messageBytes")),
+                run.transport(key).map(ManifestTransport::waitStrategy).orElse(null),
+                roundedOrNull(key.number("messageBytes")),
                 number(key.number("rate")),
                 text(key.param("impair")),
                 key.params(),
-                ok,
-                row.forks().size() - ok,
+                successfulForkCount,
+                row.forks().size() - successfulForkCount,
                 validity.isValid(),
                 text(String.join("; ", validity.reasons())),
                 text(String.join("; ", validity.warnings())));
-        validity.findings().forEach(finding -> finding(index, row, finding));
-        for (final Measure measure : Measures.of(row)) {
-            for (final ForkResult fork : row.okForks()) {
-                fork(index, row, fork, measure, validity.isValid());
+        validity.findings().forEach(finding -> addFinding(index, row, finding));
+        for (final RowMetric rowMetric : RowMetrics.of(row)) {
+            for (final ForkResult fork : row.successfulForks()) {
+                addFork(index, row, fork, rowMetric, validity.isValid());
             }
         }
         final RowCurves curves = PercentileCurves.read(run, row, latency -> true);
         problems.addAll(curves.problems());
         for (final ForkCurve curve : curves.curves()) {
-            for (final Point point : curve.points()) {
-                point(index, row, curve, point, validity.isValid());
+            for (final CurvePoint point : curve.points()) {
+                addPercentile(index, row, curve, point, validity.isValid());
             }
         }
     }
 
-    private void fork(
-            final long index, final Row row, final ForkResult fork, final Measure measure, final boolean isValid) {
-        final Double value = number(measure.of(fork));
+    private void addFork(
+            final long index, final Row row, final ForkResult fork, final RowMetric rowMetric, final boolean isValid) {
+        final Double value = number(rowMetric.of(fork));
         if (value == null) {
             return;
         }
-        addOfRow(
+        addRowRecord(
                 StoreTable.FORKS,
                 index,
                 row.key(),
                 (long) fork.entry().index(),
                 (long) fork.entry().round(),
-                measure.name(),
-                text(measure.unit()),
-                measure.better().label(),
+                rowMetric.name(),
+                text(rowMetric.unit()),
+                rowMetric.direction().label(),
                 value,
                 isValid,
-                measure.ofFork().isUncertain(fork),
-                measure.basis().label());
+                rowMetric.forkMetric().isUncertain(fork),
+                rowMetric.basis().label());
     }
 
-    private void point(
-            final long index, final Row row, final ForkCurve curve, final Point point, final boolean isValid) {
-        addOfRow(
+    private void addPercentile(
+            final long index, final Row row, final ForkCurve curve, final CurvePoint point, final boolean isValid) {
+        addRowRecord(
                 StoreTable.PERCENTILES,
                 index,
                 row.key(),
@@ -176,15 +176,15 @@ final class RunRecords {
                 curve.latency(),
                 point.percentile(),
                 number(point.valueNs()),
-                point.beyond(),
+                point.tailCount(),
                 isValid,
                 Basis.of(curve.latency()).label());
     }
 
-    private void finding(final long index, final Row row, final Finding finding) {
+    private void addFinding(final long index, final Row row, final Finding finding) {
         final Map<String, String> details = new LinkedHashMap<>();
         finding.values().forEach((key, value) -> details.put(key, value.toString()));
-        addOfRow(
+        addRowRecord(
                 StoreTable.FINDINGS,
                 index,
                 row.key(),
@@ -194,36 +194,36 @@ final class RunRecords {
                 finding.text());
     }
 
-    /** Adds a line that starts with the columns that identify a row. */
-    private void addOfRow(
+    /** Adds a record that starts with the columns that identify a row. */
+    private void addRowRecord(
             final StoreTable table, final long index, final RowKey key, final @Nullable Object... values) {
-        final List<@Nullable Object> line = new ArrayList<>();
-        line.add(name);
-        line.add(index);
-        line.add(key.simpleName());
-        line.add(text(key.variant()));
-        line.add(text(key.transport()));
-        line.add(whole(key.number("messageBytes")));
-        line.add(number(key.number("rate")));
-        line.add(text(key.param("impair")));
-        line.addAll(Arrays.asList(values));
-        sink.add(table, line.toArray());
+        final List<@Nullable Object> fields = new ArrayList<>();
+        fields.add(name);
+        fields.add(index);
+        fields.add(key.simpleName());
+        fields.add(text(key.variant()));
+        fields.add(text(key.transport()));
+        fields.add(roundedOrNull(key.number("messageBytes")));
+        fields.add(number(key.number("rate")));
+        fields.add(text(key.param("impair")));
+        fields.addAll(Arrays.asList(values));
+        sink.add(table, fields.toArray());
     }
 
-    private void edge(final Manifest.Edge edge) {
-        final RowKey key = new RowKey("", edge.params());
+    private void addBracket(final SweepBracket bracket) {
+        final RowKey key = new RowKey("", bracket.params());
         sink.add(
-                StoreTable.EDGES,
+                StoreTable.BRACKETS,
                 name,
                 text(key.variant()),
                 text(key.transport()),
-                whole(key.number("messageBytes")),
+                roundedOrNull(key.number("messageBytes")),
                 text(key.param("impair")),
-                (long) edge.part(),
-                number(edge.heldPerSecond()),
-                number(edge.failedPerSecond()),
-                text(edge.state()),
-                text(edge.why()));
+                (long) bracket.part(),
+                number(bracket.sustainedPerSecond()),
+                number(bracket.failedPerSecond()),
+                text(bracket.state()),
+                text(bracket.failureReason()));
     }
 
     private static @Nullable String text(final String text) {
@@ -234,7 +234,7 @@ final class RunRecords {
         return Double.isFinite(value) ? value : null;
     }
 
-    private static @Nullable Long whole(final double value) {
+    private static @Nullable Long roundedOrNull(final double value) {
         return Double.isFinite(value) ? Math.round(value) : null;
     }
 
@@ -245,17 +245,5 @@ final class RunRecords {
         } catch (final DateTimeParseException ignored) {
             return null;
         }
-    }
-
-    /** Where the lines of the tables go. */
-    @FunctionalInterface
-    interface RecordSink {
-        /**
-         * Takes one line.
-         *
-         * @param table it belongs to.
-         * @param values one for each column, of the type that {@link StoreTable#definition} names; null for what is absent.
-         */
-        void add(StoreTable table, @Nullable Object... values);
     }
 }

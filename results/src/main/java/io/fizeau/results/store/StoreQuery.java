@@ -19,64 +19,48 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SQL over a store: the views {@code runs}, {@code rows}, {@code forks}, {@code percentiles} and {@code edges}, straight over its Parquet.
- * It changes nothing: no statement but a SELECT runs, and no file is read but those of the store. Stateless.
+ * Read-only SQL over the Parquet files of a store, with one view per {@link StoreTable}. Only a SELECT is allowed, and
+ * it can read only the store's files. Stateless.
  */
 public final class StoreQuery {
 
     private StoreQuery() {}
 
-    /** Takes an answer line by line. */
-    public interface Answer {
-        /**
-         * Comes first.
-         *
-         * @param columns their names.
-         */
-        void columns(List<String> columns);
-
-        /**
-         * Takes a line.
-         *
-         * @param values one for each column, as JDBC has them; null where there is none.
-         */
-        void line(List<@Nullable Object> values);
-    }
-
     /**
-     * Asks.
+     * Executes a query.
      *
-     * @param folder of the store.
-     * @param sql one SELECT, in DuckDB's SQL.
-     * @param timeoutSeconds after which the query is stopped, 0 for never.
-     * @param answer takes what comes back.
-     * @throws ResultsException if there is no store, the SQL is wrong or is no SELECT, or it takes too long: in one line.
+     * @param directory the store directory.
+     * @param sql a single SELECT in DuckDB's dialect.
+     * @param timeoutSeconds 0 for no timeout.
+     * @throws ResultsException if there is no store, the SQL is invalid or not a SELECT, or the query times out.
      */
-    public static void ask(final Path folder, final String sql, final int timeoutSeconds, final Answer answer) {
-        final StoreLedger ledger = StoreLedger.read(folder)
+    public static void execute(
+            final Path directory, final String sql, final int timeoutSeconds, final QueryResultHandler handler) {
+        final StoreCatalog catalog = StoreCatalog.read(directory)
                 .filter(found -> !found.parts().isEmpty())
-                .orElseThrow(() -> new ResultsException(
-                        folder + ": holds no store yet: 'fizeau export' makes one from the run folders"));
+                .orElseThrow(
+                        () -> new ResultsException(directory + ": contains no store: create one with 'fizeau export'"));
         // A query writes nothing, so it cannot interfere with the scratch directory of a concurrent export.
         try (DuckDb duckDb = DuckDb.open(Path.of(""))) {
             final Connection connection = duckDb.connection();
             checkSelect(connection, sql);
             final Set<String> readable = new TreeSet<>();
             for (final StoreTable table : StoreTable.values()) {
-                final List<Path> files = ledger.files(folder.toAbsolutePath().normalize(), table);
-                files.forEach(file -> readable.add(DuckDb.quoted(file.toString())));
+                final List<Path> files =
+                        catalog.files(directory.toAbsolutePath().normalize(), table);
+                files.forEach(file -> readable.add(DuckDb.sqlLiteral(file.toString())));
                 duckDb.execute("CREATE VIEW " + table.label() + " AS SELECT * FROM " + DuckDb.files(files));
             }
             duckDb.execute("SET allowed_paths = [" + String.join(", ", readable) + "]");
             duckDb.execute("SET enable_external_access = false");
             duckDb.execute("SET lock_configuration = true");
-            answer(connection, sql, timeoutSeconds, answer);
+            executeWithTimeout(connection, sql, timeoutSeconds, handler);
         } catch (final SQLException e) {
             throw new ResultsException(DuckDb.message(e));
         }
     }
 
-    /** What DuckDB can write as the JSON of its SELECTs is a SELECT, or several: any other statement it refuses to. */
+    /** Uses json_serialize_sql as a parser, because it rejects every statement other than SELECT. */
     private static void checkSelect(final Connection connection, final String sql) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)")) {
             statement.setString(1, sql);
@@ -84,53 +68,54 @@ public final class StoreQuery {
                 result.next();
                 final JsonNode parsed = Json.MAPPER.readTree(result.getString(1));
                 if (parsed.path("error_type").asText().equals("not implemented")) {
-                    throw new ResultsException("a query is one SELECT: nothing else is run");
+                    throw new ResultsException("only a single SELECT statement is allowed");
                 }
                 if (parsed.path("error").asBoolean()) {
                     throw new ResultsException(
                             "Parser Error: " + parsed.path("error_message").asText());
                 }
                 if (parsed.path("statements").size() != 1) {
-                    throw new ResultsException("a query is one SELECT: this holds "
+                    throw new ResultsException("only a single SELECT statement is allowed; found "
                             + parsed.path("statements").size());
                 }
             }
         } catch (final JsonProcessingException e) {
-            throw new IllegalStateException("DuckDB writes JSON", e);
+            throw new IllegalStateException("DuckDB returned invalid JSON", e);
         }
     }
 
-    private static void answer(
-            final Connection connection, final String sql, final int timeoutSeconds, final Answer answer)
+    private static void executeWithTimeout(
+            final Connection connection, final String sql, final int timeoutSeconds, final QueryResultHandler handler)
             throws SQLException {
-        final long start = System.nanoTime();
+        final long startNs = System.nanoTime();
         try (Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(timeoutSeconds);
-            answer(statement, sql, answer);
+            streamRows(statement, sql, handler);
         } catch (final SQLException e) {
-            // DuckDB does not say that it was stopped.
-            if (timeoutSeconds > 0 && System.nanoTime() - start >= TimeUnit.SECONDS.toNanos(timeoutSeconds)) {
-                throw new ResultsException("the query was stopped after " + timeoutSeconds
-                        + " s: make it smaller, or allow more by --timeout (0 for no limit)");
+            // DuckDB's error does not identify a timeout.
+            if (timeoutSeconds > 0 && System.nanoTime() - startNs >= TimeUnit.SECONDS.toNanos(timeoutSeconds)) {
+                throw new ResultsException("the query timed out after " + timeoutSeconds
+                        + " s: simplify it, or increase --timeout (0 for no limit)");
             }
             throw e;
         }
     }
 
-    private static void answer(final Statement statement, final String sql, final Answer answer) throws SQLException {
+    private static void streamRows(final Statement statement, final String sql, final QueryResultHandler handler)
+            throws SQLException {
         try (ResultSet result = statement.executeQuery(sql)) {
             final ResultSetMetaData columns = result.getMetaData();
             final List<String> names = new ArrayList<>();
             for (int i = 1; i <= columns.getColumnCount(); i++) {
                 names.add(columns.getColumnLabel(i));
             }
-            answer.columns(names);
+            handler.onColumns(names);
             while (result.next()) {
                 final List<@Nullable Object> values = new ArrayList<>(names.size());
                 for (int i = 1; i <= names.size(); i++) {
                     values.add(result.getObject(i));
                 }
-                answer.line(values);
+                handler.onRow(values);
             }
         }
     }

@@ -5,36 +5,37 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The tables that runs become, the same in CSV and in Parquet. In each the first column is the name of the run folder. Times of a latency
- * in nanoseconds, rates per second; what is not known is absent, never zero.
+ * The exported tables, identical in CSV and Parquet. The first column is always the name of the run. Latencies are in
+ * nanoseconds and rates per second. Unknown values are null, never zero.
  */
 public enum StoreTable {
-    /** A line for each run. */
+    /** One record per run. */
     RUNS("label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
-            + " profile VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, cpu VARCHAR, processors BIGINT,"
+            + " profile VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, cpu VARCHAR, cpus BIGINT,"
             + " kernel VARCHAR, jdk VARCHAR, command VARCHAR, interleaved_id VARCHAR, side VARCHAR, hosts VARCHAR"),
-    /** A line for each variant of a run. */
+    /** One record per variant of a run. */
     VARIANTS("variant VARCHAR, baseline BOOLEAN, transport VARCHAR, against VARCHAR, plugins VARCHAR, java VARCHAR,"
             + " jvm_args VARCHAR, version VARCHAR, commit VARCHAR, jdk VARCHAR, collector VARCHAR,"
             + " client_jvm MAP(VARCHAR,VARCHAR), server_jvm MAP(VARCHAR,VARCHAR)"),
-    /** A line for each benchmark with its parameters. */
+    /** One record per benchmark and parameter combination. */
     ROWS("row BIGINT, benchmark VARCHAR, benchmark_full VARCHAR, mode VARCHAR, variant VARCHAR, transport VARCHAR,"
             + " wait_strategy VARCHAR, message_bytes BIGINT, rate DOUBLE, impair VARCHAR, params MAP(VARCHAR,VARCHAR),"
             + " forks_ok BIGINT, forks_failed BIGINT, valid BOOLEAN, reasons VARCHAR, warnings VARCHAR"),
-    /** A line for each finding about a row. */
+    /** One record per finding of a row. */
     FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),
-    /** A line for each fork and metric. */
+    /** One record per fork and metric. */
     FORKS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE,"
             + " valid BOOLEAN, uncertain BOOLEAN, basis VARCHAR"),
-    /** A line for each point of a fork's percentile curve. */
+    /** One record per point of a fork's percentile curve. */
     PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, beyond BIGINT,"
             + " valid BOOLEAN, basis VARCHAR"),
-    /** A line for each highest sustainable rate that a sweep, or a part of it, found. */
-    EDGES("variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, held_per_s DOUBLE,"
-            + " failed_per_s DOUBLE, state VARCHAR, why VARCHAR");
+    /** One record per max sustainable rate that a sweep, or a part of it, found. */
+    BRACKETS(
+            "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"
+                    + " failed_per_s DOUBLE, state VARCHAR, reason VARCHAR");
 
     private final String definition;
 
@@ -43,24 +44,25 @@ public enum StoreTable {
     }
 
     /**
-     * {@return its columns in order with their types in SQL, {@code run} first}
+     * Returns the SQL column definitions, starting with {@code run}.
      *
-     * <p>The values are a {@code String} that is never empty for VARCHAR, a {@code Long} for BIGINT, a finite {@code Double}, a
-     * {@code Boolean}, an {@code Instant} in UTC and in Parquet to the microsecond for TIMESTAMP, and a {@code Map} of texts.
+     * <p>The Java types are a non-empty {@code String} for VARCHAR, {@code Long} for BIGINT, a finite {@code Double},
+     * {@code Boolean}, {@code Instant} for TIMESTAMP (UTC; microsecond precision in Parquet), and a {@code Map} of
+     * strings.
      */
     public String definition() {
         return definition;
     }
 
-    /** {@return the names of its columns in order} */
+    /** Returns the column names in order. */
     public List<String> columns() {
-        // This is why the type MAP(VARCHAR,VARCHAR) has no blank after its comma.
+        // Requires that MAP(VARCHAR,VARCHAR) has no space after its comma.
         return Arrays.stream(definition.split(", ", -1))
                 .map(column -> column.replaceFirst(" .*", ""))
                 .toList();
     }
 
-    /** {@return the name of its file, folder and view} */
+    /** Returns the name of the table's file, directory and view. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

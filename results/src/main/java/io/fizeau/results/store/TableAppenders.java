@@ -1,7 +1,6 @@
 package io.fizeau.results.store;
 
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.store.RunRecords.RecordSink;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -13,23 +12,23 @@ import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
-/** The tables in memory while runs are read, before they become Parquet. One thread. */
+/** Buffers records in in-memory DuckDB tables until they are written to Parquet. Not thread-safe. */
 final class TableAppenders implements RecordSink, AutoCloseable {
     private final DuckDb duckDb;
     private final Map<StoreTable, DuckDBAppender> appenders = new EnumMap<>(StoreTable.class);
-    private long lines;
+    private long recordCount;
 
     TableAppenders(final DuckDb duckDb) {
         this.duckDb = duckDb;
         clear();
     }
 
-    /** {@return how many lines they hold} */
-    long lines() {
-        return lines;
+    /** Returns the number of buffered records. */
+    long recordCount() {
+        return recordCount;
     }
 
-    /** Makes what was added visible to SQL, until {@link #clear}. */
+    /** Flushes the appenders, making the records visible to SQL until {@link #clear}. */
     void finish() {
         try {
             for (final DuckDBAppender appender : appenders.values()) {
@@ -41,10 +40,10 @@ final class TableAppenders implements RecordSink, AutoCloseable {
         appenders.clear();
     }
 
-    /** Begins with empty tables. */
+    /** Recreates the tables empty. */
     void clear() {
         finish();
-        lines = 0;
+        recordCount = 0;
         try {
             final DuckDBConnection connection = duckDb.connection().unwrap(DuckDBConnection.class);
             for (final StoreTable table : StoreTable.values()) {
@@ -68,7 +67,7 @@ final class TableAppenders implements RecordSink, AutoCloseable {
         } catch (final SQLException e) {
             throw new ResultsException(DuckDb.message(e));
         }
-        lines++;
+        recordCount++;
     }
 
     private static void append(final DuckDBAppender appender, final @Nullable Object value) throws SQLException {
@@ -76,8 +75,8 @@ final class TableAppenders implements RecordSink, AutoCloseable {
             appender.appendNull();
         } else if (value instanceof String text) {
             appender.append(text);
-        } else if (value instanceof Long whole) {
-            appender.append(whole.longValue());
+        } else if (value instanceof Long integer) {
+            appender.append(integer.longValue());
         } else if (value instanceof Double number) {
             appender.append(number.doubleValue());
         } else if (value instanceof Boolean flag) {
@@ -87,7 +86,7 @@ final class TableAppenders implements RecordSink, AutoCloseable {
         } else if (value instanceof Map<?, ?> params) {
             appender.append(params);
         } else {
-            throw new IllegalArgumentException("no column holds a " + value.getClass());
+            throw new IllegalArgumentException("unsupported column value: " + value.getClass());
         }
     }
 

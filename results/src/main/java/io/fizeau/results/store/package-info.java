@@ -1,4 +1,4 @@
-/** The tables of many runs: CSV, Parquet, and SQL over them. */
+/** Exports runs as CSV or Parquet tables, and queries them with SQL. */
 @NullMarked
 package io.fizeau.results.store;
 

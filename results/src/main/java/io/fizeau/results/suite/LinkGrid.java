@@ -6,60 +6,67 @@ import java.util.List;
 /**
  * The emulated links and TCP settings that a suite measures unless the user selects impairments. Immutable.
  *
- * @param standard the cells of the quick and standard profiles; empty if the suite needs no link.
- * @param thorough the cells of the thorough profile.
- * @param minimal the cells of Fizeau's own ARQ protocols if the user selects no transports.
+ * @param standard the links of the quick and standard profiles; empty if the suite needs none.
+ * @param thorough the links of the thorough profile.
+ * @param minimal the links for Fizeau's own ARQ protocols if the user selects no transports.
  * @param addsLossless whether a selected impairment is also measured without its loss, as a control.
  */
-public record LinkGrid(List<Cell> standard, List<Cell> thorough, List<Cell> minimal, boolean addsLossless) {
+public record LinkGrid(
+        List<LinkConfig> standard, List<LinkConfig> thorough, List<LinkConfig> minimal, boolean addsLossless) {
     /** The grid of a suite that runs on plain loopback by default. */
     public static final LinkGrid NONE = new LinkGrid(List.of(), List.of(), List.of(), false);
 
     private static final List<String> CONGESTION_CONTROLS = List.of("reno", "cubic", "bbr");
 
-    private static final List<String> RTO_MINS = List.of(Cell.LINUX_RTO_MIN, "5ms");
-    private static final String SHORT = "delay=1ms";
-    private static final String LONG = "delay=10ms";
+    private static final List<String> RTO_MINS = List.of(LinkConfig.LINUX_RTO_MIN, "5ms");
+    private static final String SHORT_DELAY = "delay=1ms";
+    private static final String LONG_DELAY = "delay=10ms";
 
     /** A rate that a user-space link sustains on two CPUs, with a queue of one bandwidth-delay product at 20 ms. */
-    private static final String RATE = ":rate=100mbit:queue=256k";
+    private static final String RATE_LIMIT = ":rate=100mbit:queue=256k";
 
-    private static final Cell SHORT_LOSSY = Cell.of("loss=1%:" + SHORT);
-    private static final Cell LONG_LOSSY = Cell.of("loss=1%:" + LONG);
-    private static final List<Cell> ALL_LATENCIES = product(withLosses(SHORT, LONG), RTO_MINS);
+    private static final LinkConfig SHORT_LOSSY = LinkConfig.of("loss=1%:" + SHORT_DELAY);
+    private static final LinkConfig LONG_LOSSY = LinkConfig.of("loss=1%:" + LONG_DELAY);
+    private static final List<LinkConfig> ALL_LATENCY_LINKS = product(withLosses(SHORT_DELAY, LONG_DELAY), RTO_MINS);
 
     static final LinkGrid OPEN_LOOP = new LinkGrid(
             List.of(
-                    Cell.of(SHORT),
+                    LinkConfig.of(SHORT_DELAY),
                     SHORT_LOSSY,
-                    Cell.of(LONG),
+                    LinkConfig.of(LONG_DELAY),
                     LONG_LOSSY,
                     LONG_LOSSY.withCongestion("reno"),
                     LONG_LOSSY.withCongestion("bbr"),
-                    Cell.of("loss=1%:burst=4:" + LONG),
-                    Cell.of("loss=5%:" + LONG)),
-            ALL_LATENCIES,
+                    LinkConfig.of("loss=1%:burst=4:" + LONG_DELAY),
+                    LinkConfig.of("loss=5%:" + LONG_DELAY)),
+            ALL_LATENCY_LINKS,
             List.of(LONG_LOSSY),
             true);
 
     static final LinkGrid CLOSED_LOOP = new LinkGrid(
-            List.of(SHORT_LOSSY, LONG_LOSSY, SHORT_LOSSY.withRtoMin("5ms")), ALL_LATENCIES, List.of(SHORT_LOSSY), true);
+            List.of(SHORT_LOSSY, LONG_LOSSY, SHORT_LOSSY.withRtoMin("5ms")),
+            ALL_LATENCY_LINKS,
+            List.of(SHORT_LOSSY),
+            true);
 
     static final LinkGrid GOODPUT = new LinkGrid(
             product(
-                    List.of(LONG + RATE, "loss=0.1%:" + LONG + RATE, "loss=1%:" + LONG + RATE),
-                    List.of(Cell.LINUX_RTO_MIN)),
-            product(withLosses(SHORT + RATE, LONG + RATE), List.of(Cell.LINUX_RTO_MIN)),
-            List.of(Cell.of("loss=1%:" + LONG + RATE)),
+                    List.of(
+                            LONG_DELAY + RATE_LIMIT,
+                            "loss=0.1%:" + LONG_DELAY + RATE_LIMIT,
+                            "loss=1%:" + LONG_DELAY + RATE_LIMIT),
+                    List.of(LinkConfig.LINUX_RTO_MIN)),
+            product(withLosses(SHORT_DELAY + RATE_LIMIT, LONG_DELAY + RATE_LIMIT), List.of(LinkConfig.LINUX_RTO_MIN)),
+            List.of(LinkConfig.of("loss=1%:" + LONG_DELAY + RATE_LIMIT)),
             false);
 
     static final LinkGrid BLACKOUT = new LinkGrid(
-            List.of(Cell.of(LONG), Cell.of(LONG).withCongestion("bbr")),
-            product(List.of(SHORT, LONG), RTO_MINS),
+            List.of(LinkConfig.of(LONG_DELAY), LinkConfig.of(LONG_DELAY).withCongestion("bbr")),
+            product(List.of(SHORT_DELAY, LONG_DELAY), RTO_MINS),
             List.of(),
             false);
 
-    private static final List<Cell> UNLIMITED = List.of(Cell.of("rate=10gbit"));
+    private static final List<LinkConfig> UNLIMITED = List.of(LinkConfig.of("rate=10gbit"));
     static final LinkGrid COMPRESSION = new LinkGrid(UNLIMITED, UNLIMITED, UNLIMITED, false);
 
     /** Copies the lists. */
@@ -81,40 +88,13 @@ public record LinkGrid(List<Cell> standard, List<Cell> thorough, List<Cell> mini
         return impairments;
     }
 
-    private static List<Cell> product(final List<String> impairments, final List<String> rtoMins) {
-        final List<Cell> cells = new ArrayList<>();
+    private static List<LinkConfig> product(final List<String> impairments, final List<String> rtoMins) {
+        final List<LinkConfig> cells = new ArrayList<>();
         for (final String impairment : impairments) {
             for (final String congestion : CONGESTION_CONTROLS) {
-                rtoMins.forEach(rtoMin -> cells.add(new Cell(impairment, congestion, rtoMin)));
+                rtoMins.forEach(rtoMin -> cells.add(new LinkConfig(impairment, congestion, rtoMin)));
             }
         }
         return cells;
-    }
-
-    /**
-     * One link.
-     *
-     * @param impairment in the syntax of {@code --impair}.
-     * @param congestion TCP's congestion control.
-     * @param rtoMin TCP's min retransmission timeout.
-     */
-    public record Cell(String impairment, String congestion, String rtoMin) {
-        /** Linux's default min retransmission timeout. */
-        public static final String LINUX_RTO_MIN = "200ms";
-
-        /** Returns a cell with Linux's default TCP settings. */
-        public static Cell of(final String impairment) {
-            return new Cell(impairment, "cubic", LINUX_RTO_MIN);
-        }
-
-        /** Returns a copy with another congestion control. */
-        public Cell withCongestion(final String name) {
-            return new Cell(impairment, name, rtoMin);
-        }
-
-        /** Returns a copy with another min retransmission timeout. */
-        public Cell withRtoMin(final String time) {
-            return new Cell(impairment, congestion, time);
-        }
     }
 }

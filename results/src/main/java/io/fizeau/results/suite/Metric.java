@@ -12,7 +12,7 @@ import java.util.Objects;
  * @param threshold the default equivalence margin, as a fraction greater than 0 and at most 1.
  */
 public record Metric(
-        String id, String label, String unit, Direction better, Aggregation aggregation, double threshold) {
+        String id, String label, String unit, MetricDirection better, Aggregation aggregation, double threshold) {
     /** The equivalence margin of a metric that declares no other. */
     public static final double DEFAULT_THRESHOLD = 0.03;
 
@@ -31,17 +31,17 @@ public record Metric(
 
     /** Declares a positive metric for which lower is better. */
     public static Metric lowerIsBetter(final String id, final String label, final String unit) {
-        return new Metric(id, label, unit, Direction.LESS, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
+        return new Metric(id, label, unit, MetricDirection.LOWER, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
     }
 
     /** Declares a positive metric for which higher is better. */
     public static Metric higherIsBetter(final String id, final String label, final String unit) {
-        return new Metric(id, label, unit, Direction.MORE, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
+        return new Metric(id, label, unit, MetricDirection.HIGHER, Aggregation.GEOMETRIC_MEAN, DEFAULT_THRESHOLD);
     }
 
     /** Declares a metric that is reported as the median over forks and never gets a verdict. */
     public static Metric descriptive(final String id, final String unit) {
-        return new Metric(id, id, unit, Direction.NEITHER, Aggregation.MEDIAN, DEFAULT_THRESHOLD);
+        return new Metric(id, id, unit, MetricDirection.NEITHER, Aggregation.MEDIAN, DEFAULT_THRESHOLD);
     }
 
     /** Returns a copy with another aggregation. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class Metrics {
     private static final String NS = "ns";
     private static final String MBIT = "Mbit/s";
-    private static final String FRACTION = "share";
+    private static final String FRACTION = "fraction";
 
     /** Tail latency varies more between forks than the median does. */
     private static final double TAIL_THRESHOLD = 0.10;
@@ -46,10 +46,10 @@ public final class Metrics {
     public static final Metric TIME = lowerIsBetter("time", "time per operation", NS);
 
     /** Derived: JMH's operations per second. */
-    public static final Metric THROUGHPUT = higherIsBetter("rate", "throughput", "1/s");
+    public static final Metric THROUGHPUT = higherIsBetter("throughput", "throughput", "1/s");
 
     /** Derived: the send rate of an open loop. It follows the offered rate, so higher is not better. */
-    public static final Metric SEND_RATE = descriptive("rate", "1/s");
+    public static final Metric SEND_RATE = descriptive("throughput", "1/s");
 
     /** Derived: the throughput in units of 10^6 payload bytes per second. */
     public static final Metric BANDWIDTH = higherIsBetter("bandwidth", "bandwidth", "MB/s");
@@ -61,7 +61,7 @@ public final class Metrics {
     public static final Metric MISSING = total("missing");
 
     /** The 99th percentile of the schedule lag of an open loop. */
-    public static final Metric SCHEDULE_LAG = descriptive("lateness:p99", NS);
+    public static final Metric SCHEDULE_LAG = descriptive("scheduleLag:p99", NS);
 
     /** Derived: the retransmissions that the protocol, TCP or the media drivers report. */
     public static final Metric RETRANSMISSIONS = descriptive("retransmissions", "#");
@@ -106,7 +106,7 @@ public final class Metrics {
     public static final Metric DECODE_TIME = lowerIsBetter("codec:decode", "decode time", NS);
 
     /** The mean time to encode, send, echo and decode a message. */
-    public static final Metric CODEC_ROUND_TRIP = lowerIsBetter("codec:whole", "total time", NS);
+    public static final Metric CODEC_ROUND_TRIP = lowerIsBetter("codec:roundTrip", "total time", NS);
 
     /** The bandwidth below which compression increases goodput. */
     public static final Metric BREAK_EVEN = higherIsBetter("compression:breakEven", "break-even bandwidth", MBIT);
@@ -127,9 +127,9 @@ public final class Metrics {
     public static final Metric MEAN_RESPONSE_TIME = lowerIsBetter("balancing:mean", "mean response time", NS);
 
     static final Metric CLIENT_HEAP = cost("client:memory.heap", "client heap", "B/connection");
-    static final Metric CLIENT_OFF_HEAP = cost("client:memory.outside", "client off-heap memory", "B/connection");
+    static final Metric CLIENT_OFF_HEAP = cost("client:memory.offHeap", "client off-heap memory", "B/connection");
     static final Metric SERVER_HEAP = cost("server:memory.heap", "server heap", "B/connection");
-    static final Metric SERVER_OFF_HEAP = cost("server:memory.outside", "server off-heap memory", "B/connection");
+    static final Metric SERVER_OFF_HEAP = cost("server:memory.offHeap", "server off-heap memory", "B/connection");
     static final Metric WIRE_BYTES = lowerIsBetter("wire:perPayloadByte", "wire bytes per payload byte", "B/B");
 
     /** The points of a latency distribution that are metrics, in ascending order. */
@@ -137,7 +137,7 @@ public final class Metrics {
 
     /** The latency distributions that benchmarks write as {@code distribution:percentile}. */
     private static final List<String> DISTRIBUTIONS =
-            List.of("response", "service", "send", "flight", "opened", "copy", "hit.estimated", "hit.known");
+            List.of("response", "service", "send", "flight", "opened", "copy", "affected.estimated", "affected.traced");
 
     private static final List<Metric> COMMON = Stream.concat(
                     Stream.of(
@@ -148,7 +148,7 @@ public final class Metrics {
                             JVM_ALLOCATION,
                             WIRE_BYTES,
                             total("lost"),
-                            total("ledger:lost"),
+                            total("messages:lost"),
                             total("goodput:lost")),
                     DISTRIBUTIONS.stream()
                             .flatMap(name -> PERCENTILES.stream().map(point -> percentile(name + ':' + point))))

@@ -24,34 +24,18 @@ public record Suite(
         String label,
         String benchmark,
         String title,
-        Plan plan,
-        Loop loop,
+        SuitePlan plan,
+        LoadModel loop,
         boolean messageLatency,
         String comparedParameter,
         List<String> qualifiers,
         List<String> scenarioParameters,
         DefaultBaseline defaultBaseline,
         List<Metric> primaryMetrics,
-        List<Column> columns,
+        List<SuiteColumn> columns,
         String legend) {
     /** The name of the JMH parameter that holds a transport spec. */
     public static final String TRANSPORT = "transport";
-
-    /** The load model, which determines the latency distribution that the percentiles describe. */
-    public enum Loop {
-        /** The percentiles describe round-trip times. */
-        CLOSED,
-        /** The percentiles describe response times from the intended send time, free of coordinated omission. */
-        OPEN
-    }
-
-    /** The baseline of a row if the user selects none. */
-    public enum DefaultBaseline {
-        /** The first value of the compared parameter. */
-        FIRST,
-        /** The same transport without its layers and without security. */
-        WITHOUT_LAYERS
-    }
 
     /**
      * Copies the lists.
@@ -69,7 +53,7 @@ public record Suite(
             throw new IllegalArgumentException("suite " + label + " declares no primary metric");
         }
         for (final Metric metric : primaryMetrics) {
-            if (metric.better() == Direction.NEITHER || metric.aggregation() != Aggregation.GEOMETRIC_MEAN) {
+            if (metric.better() == MetricDirection.NEITHER || metric.aggregation() != Aggregation.GEOMETRIC_MEAN) {
                 throw new IllegalArgumentException("suite " + label + ": primary metric " + metric.id()
                         + " needs a better direction and the geometric mean as its aggregation");
             }
@@ -77,8 +61,9 @@ public record Suite(
     }
 
     /** Starts the descriptor of a closed-loop suite that compares transports, with the first as the baseline. */
-    public static Builder builder(final String label, final String benchmark, final String title, final Plan plan) {
-        return new Builder(label, benchmark, title, plan);
+    public static SuiteBuilder builder(
+            final String label, final String benchmark, final String title, final SuitePlan plan) {
+        return new SuiteBuilder(label, benchmark, title, plan);
     }
 
     /**
@@ -86,8 +71,8 @@ public record Suite(
      *
      * @param fullName package, class and method.
      */
-    public boolean holds(final String fullName) {
-        return isNamed(fullName, benchmark);
+    public boolean containsBenchmark(final String fullName) {
+        return matchesName(fullName, benchmark);
     }
 
     /** Returns the primary metrics, followed by the other metrics of the columns. */
@@ -103,8 +88,8 @@ public record Suite(
                 ? Metrics.PERCENTILES.stream().map(Metrics::percentile)
                 : Stream.empty();
         return Stream.concat(metrics().stream(), percentiles)
-                .filter(metric ->
-                        metric.better() != Direction.NEITHER && metric.aggregation() == Aggregation.GEOMETRIC_MEAN)
+                .filter(metric -> metric.better() != MetricDirection.NEITHER
+                        && metric.aggregation() == Aggregation.GEOMETRIC_MEAN)
                 .map(Metric::id)
                 .distinct()
                 .toList();
@@ -115,7 +100,7 @@ public record Suite(
      *
      * @param fullName package, class and method.
      */
-    public static boolean isNamed(final String fullName, final String name) {
+    public static boolean matchesName(final String fullName, final String name) {
         return fullName.equals(name) || fullName.endsWith('.' + name) || fullName.contains('.' + name + '.');
     }
 
@@ -125,22 +110,22 @@ public record Suite(
     }
 
     /** A builder of a {@link Suite}. Not thread-safe. */
-    public static final class Builder {
+    public static final class SuiteBuilder {
         private final String label;
         private final String benchmark;
         private final String title;
-        private final Plan plan;
-        private Loop loop = Loop.CLOSED;
+        private final SuitePlan plan;
+        private LoadModel loop = LoadModel.CLOSED;
         private boolean isMessageLatency;
         private String comparedParameter = TRANSPORT;
         private List<String> qualifiers = List.of();
         private List<String> scenarioParameters = List.of();
         private DefaultBaseline defaultBaseline = DefaultBaseline.FIRST;
         private List<Metric> primaryMetrics = List.of();
-        private List<Column> columns = List.of();
+        private List<SuiteColumn> columns = List.of();
         private String legend = "";
 
-        private Builder(final String label, final String benchmark, final String title, final Plan plan) {
+        private SuiteBuilder(final String label, final String benchmark, final String title, final SuitePlan plan) {
             this.label = label;
             this.benchmark = benchmark;
             this.title = title;
@@ -148,46 +133,46 @@ public record Suite(
         }
 
         /** Sets the load model. */
-        public Builder loop(final Loop model) {
+        public SuiteBuilder loop(final LoadModel model) {
             loop = model;
             return this;
         }
 
         /** Declares that the percentiles describe single messages on an open connection. */
-        public Builder messageLatency() {
+        public SuiteBuilder messageLatency() {
             isMessageLatency = true;
             return this;
         }
 
         /** Sets the compared parameter and its qualifiers. */
-        public Builder compares(final String parameter, final String... qualifyingParameters) {
+        public SuiteBuilder compares(final String parameter, final String... qualifyingParameters) {
             comparedParameter = parameter;
             qualifiers = List.of(qualifyingParameters);
             return this;
         }
 
         /** Sets the parameters that every heading names. */
-        public Builder scenario(final String... parameters) {
+        public SuiteBuilder scenario(final String... parameters) {
             scenarioParameters = List.of(parameters);
             return this;
         }
 
         /** Sets the default baseline. */
-        public Builder baseline(final DefaultBaseline baseline) {
+        public SuiteBuilder baseline(final DefaultBaseline baseline) {
             defaultBaseline = baseline;
             return this;
         }
 
         /** Sets the primary metrics, the most important first. */
-        public Builder primary(final Metric... metrics) {
+        public SuiteBuilder primary(final Metric... metrics) {
             primaryMetrics = List.of(metrics);
             return this;
         }
 
         /** Sets the legend and the columns of the full table. */
-        public Builder table(final String explanation, final Column... shown) {
+        public SuiteBuilder table(final String explanation, final SuiteColumn... tableColumns) {
             legend = explanation;
-            columns = List.of(shown);
+            columns = List.of(tableColumns);
             return this;
         }
 

@@ -2,8 +2,8 @@ package io.fizeau.results.suite;
 
 import java.util.List;
 
-/** Brings the suites of a jar. Found by {@code ServiceLoader}, so it needs a constructor without parameters. */
+/** Provides the suites of a plug-in jar. Loaded by {@code ServiceLoader}, so it needs a no-argument constructor. */
 public interface SuiteProvider {
-    /** {@return the suites, in the order in which their tables are shown} */
+    /** Returns the suites in display order. */
     List<Suite> suites();
 }

@@ -1,4 +1,4 @@
-/** The suites as data: what a run plans for each, and which columns show its results. */
+/** Suite descriptors: how each benchmark is planned, and its metrics and table columns. */
 @NullMarked
 package io.fizeau.results.suite;
 

@@ -1,8 +1,8 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.JvmDescription;
@@ -21,7 +21,7 @@ final class JvmSummary {
 
     private JvmSummary() {}
 
-    static List<Fact> of(final Run run) {
+    static List<LabeledText> of(final Run run) {
         final List<Variant> variants = run.manifest().comparison().variants();
         final List<JvmDescription> jvms = variants.stream()
                 .map(variant -> JvmDescription.of(variant.jvm()))
@@ -33,7 +33,7 @@ final class JvmSummary {
                                 .distinct()
                                 .count()
                         < 2) {
-            return Fact.of(
+            return LabeledText.of(
                             "jvm",
                             List.of(JvmDescription.of(run.manifest().jvm()).text()))
                     .toList();
@@ -42,12 +42,12 @@ final class JvmSummary {
         for (final Variant variant : variants) {
             final List<ForkResult> forks = run.rows().stream()
                     .filter(row -> row.key().variant().equals(variant.name()))
-                    .flatMap(row -> row.okForks().stream())
+                    .flatMap(row -> row.successfulForks().stream())
                     .toList();
-            final String text = Document.joined(
+            final String text = Document.joinNonEmpty(
                     "; ", activity(forks, "client", "noise:"), activity(forks, "server", "noise:server."));
             if (!text.isEmpty()) {
-                lines.add(variant.name() + " (" + Figures.counted(forks.size(), "fork") + "): " + text);
+                lines.add(variant.name() + " (" + NumberFormats.pluralize(forks.size(), "fork") + "): " + text);
             }
         }
         if (!lines.isEmpty()) {
@@ -57,17 +57,17 @@ final class JvmSummary {
                             ? " ZGC and Shenandoah count concurrent cycles as well as pauses; for pauses, compare safepoint time."
                             : ""));
         }
-        return Fact.of("gc", lines).toList();
+        return LabeledText.of("gc", lines).toList();
     }
 
-    private static String activity(final List<ForkResult> forks, final String end, final String prefix) {
+    private static String activity(final List<ForkResult> forks, final String side, final String prefix) {
         if (!isRecorded(forks, prefix + "gc.count")) {
             return "";
         }
         final long count = Math.round(total(forks, prefix + "gc.count"));
-        return end
+        return side
                 + ' '
-                + Figures.counted(count, "GC")
+                + NumberFormats.pluralize(count, "GC")
                 + (count == 0 ? "" : " in " + duration(forks, prefix + "gc"))
                 + (isRecorded(forks, prefix + "safepoint")
                         ? ", safepoints " + duration(forks, prefix + "safepoint")
@@ -80,7 +80,7 @@ final class JvmSummary {
 
     private static String duration(final List<ForkResult> forks, final String label) {
         final double ms = total(forks, label);
-        return ms == 0 ? "0 ms" : Figures.duration(ms * NS_PER_MS);
+        return ms == 0 ? "0 ms" : NumberFormats.duration(ms * NS_PER_MS);
     }
 
     private static double total(final List<ForkResult> forks, final String label) {

@@ -1,15 +1,16 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.HostState;
 import io.fizeau.results.compare.HostStates;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.Scenario.Member;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.run.Stopping;
+import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Suite;
@@ -26,8 +27,9 @@ final class MethodSummary {
     /** Returns how the forks were interleaved and why the run stopped; empty without a manifest or a result. */
     static String method(final Run run) {
         return run.hasManifest()
-                        && run.rows().stream().anyMatch(row -> !row.okForks().isEmpty())
-                ? Document.joined(
+                        && run.rows().stream()
+                                .anyMatch(row -> !row.successfulForks().isEmpty())
+                ? Document.joinNonEmpty(
                         " ",
                         slicing(run),
                         run.manifest().stopping().map(MethodSummary::stopping).orElse(""))
@@ -38,7 +40,7 @@ final class MethodSummary {
         final List<String> sliced = new ArrayList<>();
         final List<String> unsliced = new ArrayList<>();
         run.rows()
-                .forEach(row -> row.okForks()
+                .forEach(row -> row.successfulForks()
                         .forEach(fork -> (Slices.isSliced(fork) ? sliced : unsliced)
                                 .add(row.suite()
                                         .map(Suite::label)
@@ -46,12 +48,13 @@ final class MethodSummary {
         if (sliced.isEmpty()) {
             return "Not time-sliced: one fork at a time.";
         }
-        final List<String> partly = sliced.stream().filter(unsliced::contains).toList();
+        final List<String> partlySliced =
+                sliced.stream().filter(unsliced::contains).toList();
         unsliced.removeAll(sliced);
-        sliced.replaceAll(suite -> partly.contains(suite) ? "part of " + suite : suite);
+        sliced.replaceAll(suite -> partlySliced.contains(suite) ? "part of " + suite : suite);
         return "Time-sliced: " + String.join(", ", sliced.stream().distinct().toList()) + " (median slice "
-                + Figures.duration(medianNs(run, Slices.DURATION)) + ", boundary "
-                + Figures.duration(medianNs(run, Slices.BOUNDARY)) + ")."
+                + NumberFormats.duration(medianNs(run, Slices.DURATION)) + ", boundary "
+                + NumberFormats.duration(medianNs(run, Slices.BOUNDARY)) + ")."
                 + (unsliced.isEmpty()
                         ? ""
                         : " Not sliced: "
@@ -59,15 +62,15 @@ final class MethodSummary {
     }
 
     private static double medianNs(final Run run, final String label) {
-        final Stream<ForkResult> forks = run.rows().stream().flatMap(row -> row.okForks().stream());
+        final Stream<ForkResult> forks = run.rows().stream().flatMap(row -> row.successfulForks().stream());
         return Summary.of(forks.flatMapToDouble(fork -> Arrays.stream(Slices.values(fork, label)))
                         .filter(ns -> ns > 0)
                         .toArray())
                 .median();
     }
 
-    private static String stopping(final Stopping stopping) {
-        final String goal = stopping.precision() > 0 ? "+-" + Figures.percent(stopping.precision()) : "a verdict";
+    private static String stopping(final StoppingStatus stopping) {
+        final String goal = stopping.precision() > 0 ? "+-" + NumberFormats.percent(stopping.precision()) : "a verdict";
         return switch (stopping.state()) {
             case RUNNING -> "";
             case RESOLVED -> "Stopped when each testable comparison had reached " + goal + '.';
@@ -85,14 +88,14 @@ final class MethodSummary {
     static Optional<String> hostStates(final RunEvaluation evaluation, final Scenario scenario) {
         final Metric metric = evaluation.leadMetric(scenario);
         final List<String> clauses = new ArrayList<>();
-        for (final Member member : scenario.members()) {
+        for (final ScenarioMember member : scenario.members()) {
             evaluation
                     .comparison(member, metric)
-                    .filter(comparison -> comparison.quotient() > 0)
+                    .filter(comparison -> comparison.reportedRatio() > 0)
                     .flatMap(comparison -> HostStates.of(
                             scenario.member(comparison.baseline()).row(), member.row(), comparison.metric()))
-                    .ifPresent(states -> clauses.add(
-                            member.name() + ' ' + describe(states.near()) + " and " + describe(states.far())));
+                    .ifPresent(states -> clauses.add(member.name() + ' ' + describe(states.lowLatency()) + " and "
+                            + describe(states.highLatency())));
         }
         return clauses.isEmpty()
                 ? Optional.empty()
@@ -100,7 +103,7 @@ final class MethodSummary {
                         + " depends on core-to-core latency: " + String.join("; ", clauses) + '.');
     }
 
-    private static String describe(final HostStates.State state) {
-        return Figures.significant(state.ratio()) + " at " + Figures.duration(state.coreToCoreNs());
+    private static String describe(final HostState state) {
+        return NumberFormats.significant(state.ratio()) + " at " + NumberFormats.duration(state.coreToCoreNs());
     }
 }

@@ -1,12 +1,14 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Answer;
+import io.fizeau.results.document.CommandOutput;
+import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Document.Table;
+import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.ForkMetrics;
@@ -24,23 +26,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What stands behind the figures of some rows: each fork with its latencies, how long the host held it up, and everything that is to be said
- * about the row.
+ * The per-fork details of selected rows: latencies, host stalls, settings and findings.
  *
- * @param rows one or more.
+ * @param rows at least one.
  */
-public record RowDetails(Run run, List<Row> rows) implements Answer {
+public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     private static final double NS_PER_MS = 1e6;
     private static final String CSV_HEADER =
             "row,round,ok,per_second,p50_ns,p99_ns,basis,corrected_p99_low_ns,corrected_p99_high_ns,"
-                    + "stalled_share,longest_stall_ns,excluded_fraction,own_cpu_fraction,reason";
+                    + "stall_fraction,longest_stall_ns,excluded_fraction,own_cpu_fraction,reason";
 
     /**
-     * Finds rows.
+     * Selects rows by text.
      *
-     * @param text a transport's spec, or a part of a row's benchmark and parameters.
-     * @return the details of all rows that have it.
-     * @throws ResultsException if there are none; the message names the transports of the run.
+     * @param text a transport spec or variant name, or a substring of a row's benchmark and parameters.
+     * @throws ResultsException if no row matches; the message lists the transports of the run.
      */
     public static RowDetails of(final Run run, final String text) {
         final List<Row> exact = run.rows().stream()
@@ -51,7 +51,7 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                 ? run.rows().stream().filter(row -> name(row).contains(text)).toList()
                 : exact;
         if (found.isEmpty()) {
-            throw new ResultsException("no row of this run has '" + text + "'. Its transports: "
+            throw new ResultsException("no row of this run matches '" + text + "'. Its transports: "
                     + String.join(
                             ", ",
                             run.rows().stream()
@@ -67,27 +67,27 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
     }
 
     @Override
-    public Document document(final boolean isShort) {
-        final List<Table> tables = new ArrayList<>();
+    public Document document(final boolean isAbridged) {
+        final List<DocumentTable> tables = new ArrayList<>();
         for (final Row row : rows) {
             final Grid grid = hasLatencies(row) ? latencies(row) : rates(row);
             final Validity validity = Validity.of(run, row);
-            final List<Fact> said = Stream.of(
+            final List<LabeledText> footer = Stream.of(
                             TransportSettings.details(row),
-                            Fact.of("invalid", validity.reasons()),
-                            Fact.of("warning", validity.warnings()),
-                            Stream.of(new Fact("valid", validity.isValid() ? "yes" : "no")))
-                    .flatMap(facts -> facts)
+                            LabeledText.of("invalid", validity.reasons()),
+                            LabeledText.of("warning", validity.warnings()),
+                            Stream.of(new LabeledText("valid", validity.isValid() ? "yes" : "no")))
+                    .flatMap(lines -> lines)
                     .toList();
-            tables.add(new Table(name(row), grid, said));
+            tables.add(new DocumentTable(name(row), grid, footer));
         }
         return new Document(
-                Document.NARROW,
-                "each fork of " + Figures.counted(rows.size(), "row"),
+                Document.NARROW_WIDTH,
+                "per-fork details of " + NumberFormats.pluralize(rows.size(), "row"),
                 List.of(),
                 tables,
                 List.of(),
-                List.of(new Fact(
+                List.of(new LabeledText(
                         "legend",
                         "stalled: fraction of run time in host stalls; longest: the longest stall; excluded: messages that the"
                                 + " correction excludes; own CPU: used by other threads of the client or server; JIT: CPU use of the"
@@ -100,28 +100,28 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
 
     private static Grid latencies(final Row row) {
         final Grid grid = new Grid(
-                Grid.Column.right("round"),
-                Grid.Column.right("raw p50"),
-                Grid.Column.right(RunDocument.RAW_P99),
-                Grid.Column.right(RunDocument.CORRECTED_P99),
-                Grid.Column.right("stalled"),
-                Grid.Column.right("longest"),
-                Grid.Column.right("excluded"),
-                Grid.Column.right("own CPU"),
-                Grid.Column.right("JIT"),
-                Grid.Column.right("warm-up"),
-                Grid.Column.left(""));
+                GridColumn.right("round"),
+                GridColumn.right("raw p50"),
+                GridColumn.right(RunDocument.RAW_P99),
+                GridColumn.right(RunDocument.CORRECTED_P99),
+                GridColumn.right("stalled"),
+                GridColumn.right("longest"),
+                GridColumn.right("excluded"),
+                GridColumn.right("own CPU"),
+                GridColumn.right("JIT"),
+                GridColumn.right("warm-up"),
+                GridColumn.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
-                        Figures.duration(latencyNs(row, fork, "p50")),
-                        Figures.duration(ForkMetrics.over(List.of(fork), Percentile.of(row, "p99"))),
-                        correctedP99(row, fork).map(CorrectedLatency::text).orElse(Figures.NONE),
-                        Figures.percent(StallMetrics.fraction(fork)),
-                        Figures.duration(StallMetrics.maxNs(fork)),
-                        Figures.percent(ForkMetrics.merged(fork, StallMetrics.EXCLUDED)),
-                        Figures.percent(ForkMetrics.merged(fork, StallMetrics.OWN)),
-                        Figures.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
+                        NumberFormats.duration(latencyNs(row, fork, "p50")),
+                        NumberFormats.duration(ForkMetrics.summarize(List.of(fork), Percentile.of(row, "p99"))),
+                        correctedP99(row, fork).map(CorrectedLatency::text).orElse(NumberFormats.NONE),
+                        NumberFormats.percent(StallMetrics.fraction(fork)),
+                        NumberFormats.duration(StallMetrics.maxNs(fork)),
+                        NumberFormats.percent(ForkMetrics.merged(fork, StallMetrics.EXCLUDED)),
+                        NumberFormats.percent(ForkMetrics.merged(fork, StallMetrics.OWN_THREADS)),
+                        NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
         return grid;
@@ -129,23 +129,23 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
 
     private static Grid rates(final Row row) {
         final Grid grid = new Grid(
-                Grid.Column.right("round"),
-                Grid.Column.right("per second"),
-                Grid.Column.right("JIT"),
-                Grid.Column.right("warm-up"),
-                Grid.Column.left(""));
+                GridColumn.right("round"),
+                GridColumn.right("per second"),
+                GridColumn.right("JIT"),
+                GridColumn.right("warm-up"),
+                GridColumn.left(""));
         row.forks()
                 .forEach(fork -> grid.add(List.of(
                         round(fork),
-                        Figures.count(ForkMetrics.perSecond(fork)),
-                        Figures.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
+                        NumberFormats.count(ForkMetrics.perSecond(fork)),
+                        NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
         return grid;
     }
 
     private static String warmUp(final ForkResult fork) {
-        return Figures.duration(ForkMetrics.secondary(fork, WarmUpMetrics.TIME) * NS_PER_MS)
+        return NumberFormats.duration(ForkMetrics.secondary(fork, WarmUpMetrics.TIME) * NS_PER_MS)
                 + (ForkMetrics.secondary(fork, WarmUpMetrics.TIMED_OUT) > 0 ? " (limit)" : "");
     }
 
@@ -180,8 +180,8 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
     }
 
     @Override
-    public Records records() {
-        return new Records(
+    public CsvRecords records() {
+        return new CsvRecords(
                 CSV_HEADER,
                 rows.stream()
                         .flatMap(row -> row.forks().stream().map(fork -> record(row, fork)))
@@ -204,10 +204,10 @@ public record RowDetails(Run run, List<Row> rows) implements Answer {
                 .with(
                         "corrected_p99_high_ns",
                         corrected.map(CorrectedLatency::highNs).orElse(Double.NaN))
-                .with("stalled_share", StallMetrics.fraction(fork))
+                .with("stall_fraction", StallMetrics.fraction(fork))
                 .with("longest_stall_ns", StallMetrics.maxNs(fork))
                 .with("excluded_fraction", ForkMetrics.merged(fork, StallMetrics.EXCLUDED))
-                .with("own_cpu_fraction", ForkMetrics.merged(fork, StallMetrics.OWN))
+                .with("own_cpu_fraction", ForkMetrics.merged(fork, StallMetrics.OWN_THREADS))
                 .with("reason", fork.entry().reason());
     }
 }

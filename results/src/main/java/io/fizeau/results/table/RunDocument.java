@@ -1,22 +1,23 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.aa.AaFindings;
-import io.fizeau.results.compare.Comparison;
 import io.fizeau.results.compare.ComparisonTable;
+import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.Scenario.Member;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Document.Footnotes;
-import io.fizeau.results.document.Document.Table;
-import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.Footnotes;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportEntry;
-import io.fizeau.results.suite.Column;
+import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.FindingCategory;
 import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -34,15 +35,15 @@ import java.util.stream.Stream;
 /** The text form of a run: the summary first, then a table per suite, then warnings and the legend. Not thread-safe. */
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
-    static final String WHY_UNCERTAIN =
-            "some forks have fewer than ten messages or episodes beyond it (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
+    static final String UNCERTAINTY_LEGEND =
+            "some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     static final String RAW_P99 = "raw p99";
     static final String CORRECTED_P99 = "corrected p99";
 
-    /** The first screen reports these through its lines about the machine and the warm-up, or through {@code ~}. */
-    private static final Set<FindingKind.Group> DETAIL_GROUPS =
-            Set.of(FindingKind.Group.NOISE, FindingKind.Group.SAMPLES, FindingKind.Group.GENERATOR);
+    /** The abridged output reports these only through the machine and warm-up lines, or through {@code ~}. */
+    private static final Set<FindingCategory> DETAIL_GROUPS =
+            Set.of(FindingCategory.NOISE, FindingCategory.SAMPLES, FindingCategory.GENERATOR);
 
     private final RunTable table;
     private final RunEvaluation evaluation;
@@ -57,82 +58,84 @@ final class RunDocument {
         run = evaluation.run();
     }
 
-    /** Returns the members of a scenario without the harness's floor, unless there are no others. */
-    static List<Member> withoutFloors(final Scenario scenario) {
-        final List<Member> competing =
-                scenario.members().stream().filter(member -> !member.isFloor()).toList();
-        return competing.isEmpty() ? scenario.members() : competing;
+    /** Returns the rows of a scenario without the in-process harness baseline, unless there are no others. */
+    static List<ScenarioMember> withoutHarnessBaseline(final Scenario scenario) {
+        final List<ScenarioMember> ranked = scenario.members().stream()
+                .filter(scenarioRow -> !scenarioRow.isHarnessOnly())
+                .toList();
+        return ranked.isEmpty() ? scenario.members() : ranked;
     }
 
     Document document() {
         final RunHeader header = new RunHeader(run);
         final Optional<AaFindings> aa = AaFindings.of(evaluation);
-        final List<Fact> facts = new ArrayList<>();
-        aa.ifPresent(findings -> Fact.of(RunTable.SUMMARY, findings.sentences()).forEach(facts::add));
-        Fact.of(RunTable.SUMMARY, table.summary()).forEach(facts::add);
-        Fact.of(
+        final List<LabeledText> headerLines = new ArrayList<>();
+        aa.ifPresent(findings ->
+                LabeledText.of(RunTable.SUMMARY, findings.sentences()).forEach(headerLines::add));
+        LabeledText.of(RunTable.SUMMARY, table.summary()).forEach(headerLines::add);
+        LabeledText.of(
                         "states",
                         evaluation.scenarios().stream()
                                 .flatMap(scenario -> MethodSummary.hostStates(evaluation, scenario).stream())
                                 .toList())
-                .forEach(facts::add);
-        Fact.of("variants", VariantFacts.differences(run.manifest())).forEach(facts::add);
-        facts.addAll(JvmSummary.of(run));
-        final List<Table> tables = new ArrayList<>();
+                .forEach(headerLines::add);
+        LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(headerLines::add);
+        headerLines.addAll(JvmSummary.of(run));
+        final List<DocumentTable> tables = new ArrayList<>();
         evaluation.scenarios().stream()
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(scenarios ->
-                        tables.add(new Table(new SuiteTable(evaluation, scenarios, isFull).grid(footnotes))));
+                        tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios, isFull).grid(footnotes))));
         aa.filter(findings -> !findings.comparisons().isEmpty())
-                .ifPresent(findings -> tables.add(new Table(findings.table())));
-        final List<Fact> remarks = new ArrayList<>();
-        Fact.of("method", List.of(MethodSummary.method(run))).forEach(remarks::add);
+                .ifPresent(findings -> tables.add(new DocumentTable(findings.table())));
+        final List<LabeledText> footerLines = new ArrayList<>();
+        LabeledText.of("method", List.of(MethodSummary.method(run))).forEach(footerLines::add);
         if (isFull) {
-            facts.addAll(header.facts());
+            headerLines.addAll(header.lines());
             testedComparisons().ifPresent(tables::add);
-            Fact.of("guarantee", guarantees()).forEach(remarks::add);
+            LabeledText.of("guarantee", guarantees()).forEach(footerLines::add);
         } else {
-            final String noise = Document.joined("; ", header.stalls(), header.distance());
-            Fact.of("machine", List.of(noise.isEmpty() ? header.machine() : noise))
-                    .forEach(remarks::add);
-            Fact.of("network", List.of(header.network())).forEach(remarks::add);
-            Fact.of("warm-up", List.of(unsettled())).forEach(remarks::add);
-            Fact.of("invalid", invalidRows()).forEach(remarks::add);
-            Fact.of("warning", warnings()).forEach(remarks::add);
+            final String noise = Document.joinNonEmpty("; ", header.stalls(), header.coreToCoreVariation());
+            LabeledText.of("machine", List.of(noise.isEmpty() ? header.machine() : noise))
+                    .forEach(footerLines::add);
+            LabeledText.of("network", List.of(header.network())).forEach(footerLines::add);
+            LabeledText.of("warm-up", List.of(warmUpWarning())).forEach(footerLines::add);
+            LabeledText.of("invalid", invalidRows()).forEach(footerLines::add);
+            LabeledText.of("warning", warnings()).forEach(footerLines::add);
         }
-        Fact.of("warning", VariantFacts.warnings(run.manifest())).forEach(remarks::add);
-        remarks.addAll(Fact.byReason(
-                "skipped", table.skipped().stream().map(left -> Map.entry(left.spec(), left.reason()))));
-        remarks.addAll(TransportSettings.summary(evaluation));
-        Fact.of("unread", run.problems()).forEach(remarks::add);
-        Fact.of("legend", legend(tables)).forEach(remarks::add);
-        remarks.add(
+        LabeledText.of("warning", VariantSummary.warnings(run.manifest())).forEach(footerLines::add);
+        footerLines.addAll(LabeledText.byReason(
+                "skipped", table.skipped().stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
+        footerLines.addAll(TransportSettings.summary(evaluation));
+        LabeledText.of("errors", run.problems()).forEach(footerLines::add);
+        LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
+        footerLines.add(
                 isFull
-                        ? new Fact("run", run.location().toString())
-                        : new Fact("more", "./fizeau show " + run.location() + " --full, or --why ROW"));
-        return new Document(Document.NARROW, header.title(), facts, tables, footnotes.lines(), remarks);
+                        ? new LabeledText("run", run.location().toString())
+                        : new LabeledText("more", "./fizeau show " + run.location() + " --full, or --why ROW"));
+        return new Document(Document.NARROW_WIDTH, header.title(), headerLines, tables, footnotes.lines(), footerLines);
     }
 
-    private Optional<Table> testedComparisons() {
-        final List<Comparison> all = evaluation.comparisons();
+    private Optional<DocumentTable> testedComparisons() {
+        final List<MetricComparison> all = evaluation.comparisons();
         return all.stream().noneMatch(comparison -> comparison.verdict().isTested())
                 ? Optional.empty()
-                : Optional.of(new Table(
+                : Optional.of(new DocumentTable(
                         "",
                         ComparisonTable.of(all, comparison -> evaluation.fullName(comparison.row()), footnotes),
-                        List.of(new Fact("legend", ComparisonTable.LEGEND))));
+                        List.of(new LabeledText("legend", ComparisonTable.LEGEND))));
     }
 
-    private Stream<Member> members() {
-        return evaluation.scenarios().stream().flatMap(scenario -> withoutFloors(scenario).stream());
+    private Stream<ScenarioMember> visibleRows() {
+        return evaluation.scenarios().stream().flatMap(scenario -> withoutHarnessBaseline(scenario).stream());
     }
 
-    private String unsettled() {
-        final Predicate<Member> isUnsettled = member -> 2 * WarmUpMetrics.unsettledForks(member.row())
-                >= Math.max(1, member.row().okForks().size());
+    private String warmUpWarning() {
+        final Predicate<ScenarioMember> isUnsettled = scenarioRow -> 2 * WarmUpMetrics.unsettledForks(scenarioRow.row())
+                >= Math.max(1, scenarioRow.row().successfulForks().size());
         final String rows =
-                members().count() > 2 && members().allMatch(isUnsettled) ? "all rows" : rowNames(isUnsettled);
+                visibleRows().count() > 2 && visibleRows().allMatch(isUnsettled) ? "all rows" : rowNames(isUnsettled);
         return rows.isEmpty()
                 ? ""
                 : "Not settled: " + rows + ". Use --profile standard, or a longer warm-up such as -- -wi 10 -w 3s.";
@@ -141,27 +144,29 @@ final class RunDocument {
     /** Returns one line for each kind of warning that affects how a value is read, with the text of its first row. */
     private List<String> warnings() {
         final Map<FindingKind, Finding> examples = new EnumMap<>(FindingKind.class);
-        members()
-                .flatMap(member -> evaluation.validity(member).findings().stream())
+        visibleRows()
+                .flatMap(scenarioRow -> evaluation.validity(scenarioRow).findings().stream())
                 .filter(finding -> !finding.invalidates()
-                        && !DETAIL_GROUPS.contains(finding.kind().group()))
+                        && !DETAIL_GROUPS.contains(finding.kind().category()))
                 .forEach(finding -> examples.putIfAbsent(finding.kind(), finding));
         return examples.values().stream()
-                .map(finding -> rowNames(member -> evaluation.validity(member).has(finding.kind())) + ": "
-                        + finding.text() + '.')
+                .map(finding ->
+                        rowNames(scenarioRow -> evaluation.validity(scenarioRow).has(finding.kind())) + ": "
+                                + finding.text() + '.')
                 .toList();
     }
 
-    private String rowNames(final Predicate<Member> isIncluded) {
-        return members()
+    private String rowNames(final Predicate<ScenarioMember> isIncluded) {
+        return visibleRows()
                 .filter(isIncluded)
                 .collect(Collectors.groupingBy(
-                        member -> member.row()
+                        scenarioRow -> scenarioRow
+                                .row()
                                 .suite()
                                 .map(suite -> " (" + suite.label() + ')')
                                 .orElse(""),
                         LinkedHashMap::new,
-                        Collectors.mapping(Member::name, Collectors.toCollection(LinkedHashSet::new))))
+                        Collectors.mapping(ScenarioMember::name, Collectors.toCollection(LinkedHashSet::new))))
                 .entrySet()
                 .stream()
                 .map(suite -> String.join(", ", suite.getValue()) + suite.getKey())
@@ -171,9 +176,10 @@ final class RunDocument {
     /** Returns one example for each kind of finding that invalidates a row. */
     private List<String> invalidRows() {
         final Map<FindingKind, String> examples = new LinkedHashMap<>();
-        members().forEach(member -> {
-            final Optional<Finding> reason = evaluation.validity(member).firstReason();
-            reason.ifPresent(finding -> examples.putIfAbsent(finding.kind(), member.name() + ": " + finding.text()));
+        visibleRows().forEach(scenarioRow -> {
+            final Optional<Finding> reason = evaluation.validity(scenarioRow).firstReason();
+            reason.ifPresent(
+                    finding -> examples.putIfAbsent(finding.kind(), scenarioRow.name() + ": " + finding.text()));
         });
         return List.copyOf(examples.values());
     }
@@ -181,13 +187,13 @@ final class RunDocument {
     /** Returns the guarantees that all transports share, then those that only some give. */
     private List<String> guarantees() {
         final Map<String, List<String>> byTransport = new LinkedHashMap<>();
-        members()
-                .forEach(member -> run.transport(member.key())
-                        .ifPresent((TransportEntry transport) ->
+        visibleRows()
+                .forEach(scenarioRow -> run.transport(scenarioRow.key())
+                        .ifPresent((ManifestTransport transport) ->
                                 byTransport.putIfAbsent(transport.spec(), transport.guarantees())));
         final Set<String> all = new LinkedHashSet<>();
         byTransport.values().forEach(all::addAll);
-        final Map<String, String> some = new TreeMap<>();
+        final Map<String, String> partialGuarantees = new TreeMap<>();
         final List<String> common = new ArrayList<>();
         for (final String guarantee : all) {
             final List<String> transports = byTransport.entrySet().stream()
@@ -197,34 +203,34 @@ final class RunDocument {
             if (transports.size() == byTransport.size()) {
                 common.add(guarantee);
             } else {
-                some.merge(String.join(", ", transports), guarantee, (a, b) -> a + ", " + b);
+                partialGuarantees.merge(String.join(", ", transports), guarantee, (a, b) -> a + ", " + b);
             }
         }
         return List.of(
                 common.isEmpty() ? "" : (byTransport.size() == 1 ? "" : "all: ") + String.join(", ", common),
-                some.entrySet().stream()
+                partialGuarantees.entrySet().stream()
                         .map(entry -> entry.getKey() + ": " + entry.getValue())
                         .collect(Collectors.joining("; ")));
     }
 
     /** Returns the explanations that the given tables need. */
-    private List<String> legend(final List<Table> tables) {
+    private List<String> legend(final List<DocumentTable> tables) {
         final Set<String> headings = tables.stream()
-                .flatMap(each -> each.grid().columns().stream())
-                .map(Grid.Column::heading)
+                .flatMap(documentTable -> documentTable.grid().columns().stream())
+                .map(GridColumn::heading)
                 .collect(Collectors.toSet());
-        final String perMessage = Stream.of(Column.CPU, Column.ALLOCATION)
-                .map(Column::heading)
+        final String perMessage = Stream.of(SuiteColumn.CPU, SuiteColumn.ALLOCATION)
+                .map(SuiteColumn::heading)
                 .filter(headings::contains)
                 .collect(Collectors.joining(", "));
         final boolean isUncertain = tables.stream()
-                .flatMap(each -> each.grid().lines().stream())
+                .flatMap(documentTable -> documentTable.grid().lines().stream())
                 .flatMap(List::stream)
                 .anyMatch(cell -> cell.contains("~"));
         final boolean hasPercentiles =
                 headings.contains("p50") || headings.contains("p99") || headings.contains(RAW_P99);
         final Set<String> legend = new LinkedHashSet<>();
-        legend.add(Document.joined(
+        legend.add(Document.joinNonEmpty(
                 " ",
                 isFull
                         ? "Times and rates are geometric means over forks; range: lowest to highest fork."
@@ -232,7 +238,7 @@ final class RunDocument {
                 perMessage.isEmpty() ? "" : perMessage + ": client/server.",
                 run.hasManifest() && hasPercentiles ? Basis.LEGEND : "",
                 headings.contains(CORRECTED_P99) ? "A corrected value is a range if its two bounds disagree." : "",
-                isUncertain ? "~: uncertain, because " + WHY_UNCERTAIN : ""));
+                isUncertain ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
         if (isFull) {
             evaluation
                     .scenarios()

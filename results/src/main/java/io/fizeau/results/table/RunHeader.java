@@ -1,12 +1,14 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.HostProbeResults;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.Variant;
@@ -24,18 +26,21 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** What stands above the table: which run, which machine, what the machine itself costs, what could be told apart. */
+/** The header of a run's output: title, time, host, network, stalls and probe results. */
 final class RunHeader {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+    private static final DateTimeFormatter TIMESTAMP_FORMAT = DateTimeFormatter.ofPattern(
+                    "yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /** Cross-core traffic of a quiet guest varies by up to 1.5; beyond it the machine is in another state. */
-    private static final double STATE_FACTOR = 1.5;
+    /**
+     * Cross-core latency of an idle guest varies by up to this factor; a larger change indicates another host state.
+     */
+    private static final double MAX_PROBE_RATIO = 1.5;
 
-    private static final String NETWORK = "network.";
-    private static final double MOVED = 2;
-    /** One fork in so many may be an outlier at either end. */
-    private static final int FEW_FORKS = 10;
+    private static final String NETWORK_NOTE_PREFIX = "network.";
+    private static final double MIN_CORE_TO_CORE_RATIO = 2;
+    /** One in this many values is dropped as an outlier at each end. */
+    private static final int TRIM_DIVISOR = 10;
 
     private final Run run;
     private final Manifest manifest;
@@ -45,18 +50,18 @@ final class RunHeader {
         this.manifest = run.manifest();
     }
 
-    /** The run in one line. */
+    /** Returns the one-line title of the run. */
     String title() {
         final String label = manifest.label().isEmpty() ? "(no label)" : manifest.label();
         if (!run.hasManifest()) {
-            return incomplete(manifest.incompleteReason()) + label + ": JMH results without a manifest";
+            return incompletePrefix(manifest.incompleteReason()) + label + ": JMH results without a manifest";
         }
-        final Manifest.Rounds rounds = manifest.rounds();
-        final String ofRounds = rounds.finished() + " of " + Figures.counted(rounds.planned(), "round");
+        final RoundCounts rounds = manifest.rounds();
+        final String roundCounts = rounds.finished() + " of " + NumberFormats.pluralize(rounds.planned(), "round");
         final String reason = manifest.incompleteReason();
-        return incomplete((reason.isEmpty() ? "" : reason + ", ") + ofRounds)
+        return incompletePrefix((reason.isEmpty() ? "" : reason + ", ") + roundCounts)
                 + label + ": "
-                + Document.joined(
+                + Document.joinNonEmpty(
                         ", ",
                         manifest.topology().isEmpty() ? "topology unknown" : manifest.topology(),
                         manifest.profile().isEmpty() ? "" : "profile " + manifest.profile(),
@@ -76,30 +81,30 @@ final class RunHeader {
                 .filter(suite -> suite.getValue() < max)
                 .map(suite -> suite.getKey() + ": " + suite.getValue())
                 .collect(Collectors.joining(", "));
-        return Figures.counted(max, "round") + (fewer.isEmpty() ? "" : " (" + fewer + ')');
+        return NumberFormats.pluralize(max, "round") + (fewer.isEmpty() ? "" : " (" + fewer + ')');
     }
 
-    /** Stands before everything else: nobody should take the rest for a whole run. */
-    private String incomplete(final String why) {
-        return manifest.complete() ? "" : "*** INCOMPLETE: " + why + " *** ";
+    /** Returns the marker that precedes the title of an incomplete run. */
+    private String incompletePrefix(final String reason) {
+        return manifest.complete() ? "" : "*** INCOMPLETE: " + reason + " *** ";
     }
 
-    /** What is known of the run, the machine and the precision. */
-    List<Fact> facts() {
+    /** Returns the non-empty header lines. */
+    List<LabeledText> lines() {
         return Stream.of(
-                        new Fact("when", Document.joined("; ", when(), build())),
-                        new Fact("machine", machine()),
-                        new Fact("network", network()),
-                        new Fact("stalls", Document.joined("; ", stalls(), distance())),
-                        new Fact("probes", noiseFloor()))
-                .filter(fact -> !fact.text().isEmpty())
+                        new LabeledText("when", Document.joinNonEmpty("; ", startAndDuration(), build())),
+                        new LabeledText("machine", machine()),
+                        new LabeledText("network", network()),
+                        new LabeledText("stalls", Document.joinNonEmpty("; ", stalls(), coreToCoreVariation())),
+                        new LabeledText("probes", noiseFloor()))
+                .filter(line -> !line.text().isEmpty())
                 .toList();
     }
 
-    private String when() {
+    private String startAndDuration() {
         try {
             final Instant started = Instant.parse(manifest.startedAt());
-            final String text = TIME.format(started);
+            final String text = TIMESTAMP_FORMAT.format(started);
             if (manifest.endedAt().isEmpty()) {
                 return text;
             }
@@ -112,26 +117,27 @@ final class RunHeader {
     }
 
     private String build() {
-        final String version = known(manifest.build(), "version");
-        final String commit = known(manifest.build(), "gitCommit");
-        final String modified = known(manifest.build(), "gitDirty").equals("true") ? " (modified)" : "";
-        return Document.joined(
+        final String version = valueOrEmpty(manifest.build(), "version");
+        final String commit = valueOrEmpty(manifest.build(), "gitCommit");
+        final String modified = valueOrEmpty(manifest.build(), "gitDirty").equals("true") ? " (modified)" : "";
+        return Document.joinNonEmpty(
                 ", ",
                 version.isEmpty() ? "" : "fizeau " + version,
                 commit.isEmpty() ? "" : "commit " + commit.substring(0, Math.min(10, commit.length())) + modified);
     }
 
     String machine() {
-        final String processors = known(manifest.host(), "availableProcessors");
-        final String kernel = known(manifest.host(), "kernel").replaceFirst("^Linux version (\\S+).*$", "Linux $1");
-        final String ofManifest = Stream.concat(
+        final String cpuCount = valueOrEmpty(manifest.host(), "availableProcessors");
+        final String kernel =
+                valueOrEmpty(manifest.host(), "kernel").replaceFirst("^Linux version (\\S+).*$", "Linux $1");
+        final String manifestJdks = Stream.concat(
                         Stream.of(manifest.jvm()),
                         manifest.comparison().variants().stream().map(Variant::jvm))
-                .map(jvm -> known(jvm, "javaVersion"))
+                .map(jvm -> valueOrEmpty(jvm, "javaVersion"))
                 .filter(version -> !version.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" and "));
-        final String jdk = ofManifest.isEmpty()
+        final String jdk = manifestJdks.isEmpty()
                 ? run.rows().stream()
                         .flatMap(row -> row.forks().stream())
                         .flatMap(fork -> fork.result().stream())
@@ -139,103 +145,107 @@ final class RunHeader {
                         .filter(version -> !version.isEmpty())
                         .distinct()
                         .collect(Collectors.joining(" and "))
-                : ofManifest;
-        return Document.joined(
+                : manifestJdks;
+        return Document.joinNonEmpty(
                 ", ",
-                known(manifest.host(), "cpuModel"),
-                processors.isEmpty() ? "" : processors + (processors.equals("1") ? " CPU" : " CPUs"),
+                valueOrEmpty(manifest.host(), "cpuModel"),
+                cpuCount.isEmpty() ? "" : cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
                 kernel.lines().findFirst().orElse(""),
                 jdk.isEmpty() ? "" : "JDK " + jdk);
     }
 
-    /** What the wire costs, and what is at its ends; empty if all was on one host. */
+    /** Returns the TCP connect time and the hosts; empty for a single-host run. */
     String network() {
-        final Manifest.Probes probes = manifest.probes();
+        final HostProbeResults probes = manifest.probes();
         final String hosts = probes.notes().entrySet().stream()
-                .filter(note -> note.getKey().startsWith(NETWORK))
-                .map(note -> note.getKey().substring(NETWORK.length()) + ' ' + note.getValue())
+                .filter(note -> note.getKey().startsWith(NETWORK_NOTE_PREFIX))
+                .map(note -> note.getKey().substring(NETWORK_NOTE_PREFIX.length()) + ' ' + note.getValue())
                 .collect(Collectors.joining("; "));
         final String connect = Double.isNaN(probes.connectNsBefore())
                 ? probes.notes().getOrDefault("connectNsBefore", "")
-                : "a TCP connect, which is a round trip of the kernels, takes "
-                        + Figures.duration(probes.connectNsBefore())
+                : "TCP connect (kernel RTT) "
+                        + NumberFormats.duration(probes.connectNsBefore())
                         + (Double.isNaN(probes.connectNsAfter())
                                 ? ""
-                                : " before and " + Figures.duration(probes.connectNsAfter()) + " after");
-        return Document.joined("; ", connect, hosts);
+                                : " before and " + NumberFormats.duration(probes.connectNsAfter()) + " after");
+        return Document.joinNonEmpty("; ", connect, hosts);
     }
 
     /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
     String stalls() {
-        final List<ForkResult> forks =
-                run.rows().stream().flatMap(row -> row.okForks().stream()).toList();
+        final List<ForkResult> forks = run.rows().stream()
+                .flatMap(row -> row.successfulForks().stream())
+                .toList();
         final double fraction = forks.stream()
                 .mapToDouble(StallMetrics::fraction)
                 .filter(Double::isFinite)
                 .average()
                 .orElse(Double.NaN);
-        final double maxNs = ForkMetrics.over(forks, StallMetrics::maxNs).max();
+        final double maxNs = ForkMetrics.summarize(forks, StallMetrics::maxNs).max();
         return Double.isNaN(fraction)
                 ? ""
-                : "host stalls: " + Figures.percent(fraction) + " of run time"
-                        + (Double.isNaN(maxNs) ? "" : " (max " + Figures.duration(maxNs) + ')');
+                : "host stalls: " + NumberFormats.percent(fraction) + " of run time"
+                        + (Double.isNaN(maxNs) ? "" : " (max " + NumberFormats.duration(maxNs) + ')');
     }
 
-    /** Whether the hypervisor moved the processors of both ends, which changes how long every message takes between them. */
-    String distance() {
-        final double[] apartNs = run.rows().stream()
-                .flatMap(row -> row.okForks().stream())
+    /**
+     * Returns a note if core-to-core latency varied widely, as when a hypervisor migrates vCPUs; otherwise an empty
+     * string.
+     */
+    String coreToCoreVariation() {
+        final double[] coreToCoreNs = run.rows().stream()
+                .flatMap(row -> row.successfulForks().stream())
                 .flatMapToDouble(fork -> DoubleStream.concat(
-                        Stream.of(fork.note("processorsApartNs"))
+                        Stream.of(fork.note("coreToCoreNs"))
                                 .filter(text -> text.matches("\\d{1,9}"))
                                 .mapToDouble(Double::parseDouble),
                         DoubleStream.of(Slices.values(fork, Slices.CORE_TO_CORE))
                                 .filter(ns -> ns > 0)))
                 .sorted()
                 .toArray();
-        if (apartNs.length < FEW_FORKS) {
+        if (coreToCoreNs.length < TRIM_DIVISOR) {
             return "";
         }
-        final double nearNs = apartNs[apartNs.length / FEW_FORKS];
-        final double farNs = apartNs[apartNs.length - 1 - apartNs.length / FEW_FORKS];
-        return farNs < MOVED * nearNs
+        final double lowNs = coreToCoreNs[coreToCoreNs.length / TRIM_DIVISOR];
+        final double highNs = coreToCoreNs[coreToCoreNs.length - 1 - coreToCoreNs.length / TRIM_DIVISOR];
+        return highNs < MIN_CORE_TO_CORE_RATIO * lowNs
                 ? ""
-                : "core-to-core latency varied from " + Figures.duration(nearNs) + " to " + Figures.duration(farNs)
-                        + ", which affects sub-microsecond results";
+                : "core-to-core latency varied from " + NumberFormats.duration(lowNs) + " to "
+                        + NumberFormats.duration(highNs) + ", which affects sub-microsecond results";
     }
 
-    static String known(final Map<String, String> facts, final String name) {
-        final String value = facts.getOrDefault(name, "").strip();
+    static String valueOrEmpty(final Map<String, String> metadata, final String name) {
+        final String value = metadata.getOrDefault(name, "").strip();
         return value.startsWith("unavailable") ? "" : value;
     }
 
     private String noiseFloor() {
-        final String probes = Document.joined("; ", clock(), unixSocket());
+        final String probes = Document.joinNonEmpty("; ", clock(), unixSocket());
         return probes.isEmpty() ? "" : "noise floor: " + probes;
     }
 
     private String clock() {
-        final Manifest.Probes probes = manifest.probes();
+        final HostProbeResults probes = manifest.probes();
         if (Double.isNaN(probes.clockCostNs())) {
             return "";
         }
-        return "clock " + Figures.duration(probes.clockCostNs()) + " per call"
-                + (Double.isNaN(probes.clockTickNs()) ? "" : ", resolution " + tick(probes.clockTickNs()));
+        return "clock " + NumberFormats.duration(probes.clockCostNs()) + " per call"
+                + (Double.isNaN(probes.clockTickNs()) ? "" : ", resolution " + formatResolution(probes.clockTickNs()));
     }
 
-    private static String tick(final double ns) {
-        return ns == Math.rint(ns) && ns < 1000 ? Math.round(ns) + " ns" : Figures.duration(ns);
+    private static String formatResolution(final double ns) {
+        return ns == Math.rint(ns) && ns < 1000 ? Math.round(ns) + " ns" : NumberFormats.duration(ns);
     }
 
     private String unixSocket() {
-        final double before = manifest.probes().unixSocketRttNsBefore();
-        final double after = manifest.probes().unixSocketRttNsAfter();
-        if (Double.isNaN(before) && Double.isNaN(after)) {
-            final String why = manifest.probes().notes().getOrDefault("unixSocketRttNsBefore", "");
-            return why.isEmpty() ? "" : "Unix socket not probed: " + why;
+        final double beforeNs = manifest.probes().unixSocketRttNsBefore();
+        final double afterNs = manifest.probes().unixSocketRttNsAfter();
+        if (Double.isNaN(beforeNs) && Double.isNaN(afterNs)) {
+            final String reason = manifest.probes().notes().getOrDefault("unixSocketRttNsBefore", "");
+            return reason.isEmpty() ? "" : "Unix socket not probed: " + reason;
         }
-        final double change = Math.max(before / after, after / before);
-        return "Unix socket " + Figures.duration(before) + " before, " + Figures.duration(after) + " after"
-                + (change > STATE_FACTOR ? " (the machine changed in between)" : "");
+        final double change = Math.max(beforeNs / afterNs, afterNs / beforeNs);
+        return "Unix socket " + NumberFormats.duration(beforeNs) + " before, " + NumberFormats.duration(afterNs)
+                + " after" + (change > MAX_PROBE_RATIO ? " (the host state changed during the run)" : "");
     }
 }

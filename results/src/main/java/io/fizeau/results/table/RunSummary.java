@@ -1,12 +1,12 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.compare.Comparison;
+import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.Scenario.Member;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.Metric;
@@ -31,7 +31,7 @@ final class RunSummary {
     private static final double NOTABLE_FACTOR = 2;
 
     private static final String IMPAIR = "impair";
-    private static final String LOSS = "(up\\.|down\\.)?(loss|burst|gilbert|drops|blackout)=.*";
+    private static final String LOSS_SETTING = "(up\\.|down\\.)?(loss|burst|gilbert|drops|blackout)=.*";
 
     private final RunEvaluation evaluation;
 
@@ -54,10 +54,10 @@ final class RunSummary {
                                     .thenComparing(
                                             scenario -> lossless(scenario).isEmpty()))
                             .toList();
-                    final int shown =
+                    final int shownCount =
                             evaluation.scenarios().size() <= MAX_SCENARIOS && !lacksRounds(ranked) ? ranked.size() : 1;
-                    ranked.subList(0, shown).forEach(scenario -> sentences.add(sentence(scenario)));
-                    final List<Scenario> rest = ranked.subList(shown, ranked.size());
+                    ranked.subList(0, shownCount).forEach(scenario -> sentences.add(sentence(scenario)));
+                    final List<Scenario> rest = ranked.subList(shownCount, ranked.size());
                     if (!rest.isEmpty()) {
                         sentences.add(sentences.remove(sentences.size() - 1) + ' ' + remainder(rest));
                     }
@@ -70,7 +70,7 @@ final class RunSummary {
         final List<Verdict> verdicts = scenarios.stream()
                 .flatMap(scenario -> scenario.members().stream())
                 .flatMap(member -> evaluation.comparisons(member).stream())
-                .map(Comparison::verdict)
+                .map(MetricComparison::verdict)
                 .toList();
         return verdicts.contains(Verdict.TOO_FEW_ROUNDS) && verdicts.stream().noneMatch(Verdict::isTested);
     }
@@ -84,7 +84,7 @@ final class RunSummary {
                                 member.name() + " in " + comparison.metric().label()))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return "The table has " + Figures.counted(rest.size(), "more scenario")
+        return "The table has " + NumberFormats.pluralize(rest.size(), "more scenario")
                 + (worse.isEmpty() ? "." : "; worse there: " + worse + '.');
     }
 
@@ -97,12 +97,12 @@ final class RunSummary {
     private String sentence(final Scenario scenario) {
         final Metric metric = evaluation.leadMetric(scenario);
         final List<String> parts = new ArrayList<>();
-        for (final Member baseline : scenario.baselines()) {
+        for (final ScenarioMember baseline : scenario.baselines()) {
             parts.add((parts.isEmpty() ? metric.label() + " compared with " : "Compared with ") + baseline.name() + " ("
                     + valueText(baseline, metric) + "): " + clauses(scenario, baseline, metric));
         }
         if (parts.isEmpty()) {
-            final Map<Boolean, List<Member>> byValidity = RunDocument.withoutFloors(scenario).stream()
+            final Map<Boolean, List<ScenarioMember>> byValidity = RunDocument.withoutHarnessBaseline(scenario).stream()
                     .collect(Collectors.partitioningBy(
                             member -> evaluation.validity(member).isValid()));
             final String values = byValidity.getOrDefault(true, List.of()).stream()
@@ -110,7 +110,7 @@ final class RunSummary {
                     .collect(Collectors.joining(", "));
             final Map<String, String> invalid = new LinkedHashMap<>();
             byValidity.getOrDefault(false, List.of()).forEach(member -> invalid.put(member.name(), ""));
-            parts.add(Document.joined(
+            parts.add(Document.joinNonEmpty(
                     "; ",
                     values.isEmpty() ? "" : metric.label() + " is " + values,
                     invalid.isEmpty() ? "" : clause(Verdict.INVALID, invalid)));
@@ -119,19 +119,19 @@ final class RunSummary {
                 + lossEffect(scenario);
     }
 
-    private String valueText(final Member member, final Metric metric) {
+    private String valueText(final ScenarioMember member, final Metric metric) {
         return evaluation.validity(member).isValid()
                 ? evaluation.value(member, metric).text()
                 : "invalid";
     }
 
-    private String clauses(final Scenario scenario, final Member baseline, final Metric metric) {
+    private String clauses(final Scenario scenario, final ScenarioMember baseline, final Metric metric) {
         final Map<Verdict, Map<String, String>> byVerdict = new EnumMap<>(Verdict.class);
-        for (final Member member : scenario.members()) {
+        for (final ScenarioMember member : scenario.members()) {
             if (member.baseline().equals(Optional.of(baseline.key()))) {
-                final Optional<Comparison> comparison = evaluation.comparison(member, metric);
+                final Optional<MetricComparison> comparison = evaluation.comparison(member, metric);
                 final Verdict verdict = evaluation.validity(member).isValid()
-                        ? comparison.map(Comparison::verdict).orElse(Verdict.NO_RATIO)
+                        ? comparison.map(MetricComparison::verdict).orElse(Verdict.NO_RATIO)
                         : Verdict.INVALID;
                 final String values = comparison
                         .filter(found ->
@@ -147,7 +147,7 @@ final class RunSummary {
     }
 
     /** An interval that excludes 1 is not significant only because of the other comparisons, so its change is shown too. */
-    private static String changeText(final Comparison comparison) {
+    private static String changeText(final MetricComparison comparison) {
         if (comparison.verdict() == Verdict.INCONCLUSIVE
                 && (comparison.ratio().low() > 1 || comparison.ratio().high() < 1)) {
             return "; " + comparison.changeText() + ", significant only without Holm's correction";
@@ -171,14 +171,14 @@ final class RunSummary {
     }
 
     /** Names the significant differences of the other metrics, unless they only repeat that of the lead metric. */
-    private String otherDifferences(final Scenario scenario, final Metric lead) {
+    private String otherDifferences(final Scenario scenario, final Metric leadMetric) {
         final StringBuilder text = new StringBuilder();
         for (final Verdict verdict : List.of(Verdict.WORSE, Verdict.BETTER)) {
             final String rows = scenario.members().stream()
                     .flatMap(member -> evaluation.comparisons(member).stream()
                             .filter(comparison -> comparison.verdict() == verdict
-                                    && evaluation.comparison(member, lead).stream()
-                                            .noneMatch(first -> repeats(comparison, first)))
+                                    && evaluation.comparison(member, leadMetric).stream()
+                                            .noneMatch(leadComparison -> repeats(comparison, leadComparison)))
                             .map(comparison -> member.name() + " in "
                                     + comparison.metric().label() + " (" + comparison.changeText() + ')'))
                     .collect(Collectors.joining(", "));
@@ -191,10 +191,10 @@ final class RunSummary {
         return text.toString();
     }
 
-    private static boolean repeats(final Comparison comparison, final Comparison lead) {
-        return comparison.verdict() == lead.verdict()
-                && (lead.verdict() == Verdict.BETTER
-                        || comparison.worseBy() - lead.worseBy() < Math.log(NOTABLE_FACTOR));
+    private static boolean repeats(final MetricComparison comparison, final MetricComparison leadMetric) {
+        return comparison.verdict() == leadMetric.verdict()
+                && (leadMetric.verdict() == Verdict.BETTER
+                        || comparison.logRegression() - leadMetric.logRegression() < Math.log(NOTABLE_FACTOR));
     }
 
     /** Returns the values of the same rows over the same link without packet loss, if the run has them. */
@@ -212,14 +212,18 @@ final class RunSummary {
 
     private Optional<Scenario> lossless(final Scenario scenario) {
         final String link = scenario.key().param(IMPAIR);
-        final String rest = Arrays.stream(link.split(":"))
-                .filter(setting -> !setting.matches(LOSS))
+        final String losslessLink = Arrays.stream(link.split(":"))
+                .filter(setting -> !setting.matches(LOSS_SETTING))
                 .collect(Collectors.joining(":"));
-        if (rest.equals(link)) {
+        if (losslessLink.equals(link)) {
             return Optional.empty();
         }
         final Map<String, String> params = new HashMap<>(scenario.key().params());
-        params.put(IMPAIR, rest.isEmpty() ? "none" : rest.startsWith("seed=") ? "none:" + rest : rest);
+        params.put(
+                IMPAIR,
+                losslessLink.isEmpty()
+                        ? "none"
+                        : losslessLink.startsWith("seed=") ? "none:" + losslessLink : losslessLink);
         final RowKey key = new RowKey(scenario.key().benchmark(), params);
         return evaluation.scenarios().stream()
                 .filter(other -> other.key().equals(key))

@@ -1,23 +1,25 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.aa.AaFindings;
-import io.fizeau.results.compare.Comparison;
-import io.fizeau.results.compare.Gate;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.Scenario.Member;
-import io.fizeau.results.document.Answer;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.CommandOutput;
+import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportEntry;
-import io.fizeau.results.suite.Column;
+import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The results of a run as text, CSV and JSON. CSV and JSON have one record per row and metric, for every suite. */
-public record RunTable(RunEvaluation evaluation) implements Answer {
-    /** The name of the facts that contain the summary. */
+public record RunTable(RunEvaluation evaluation) implements CommandOutput {
+    /** The label of the header lines that contain the summary. */
     public static final String SUMMARY = "summary";
 
     private static final String CSV_HEADER = "label,complete,suite,benchmark,scenario,compared,variant,transport,"
@@ -49,30 +51,28 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
     }
 
     /** Returns the verdict of a row as the table shows it. */
-    public String verdict(final Member member) {
+    public String verdict(final ScenarioMember member) {
         return SuiteTable.verdict(evaluation, member);
     }
 
     /** Returns the transports that were not measured, with the reasons. */
-    public List<Manifest.LeftOut> skipped() {
+    public List<SkippedTransport> skipped() {
         final Manifest manifest = evaluation.run().manifest();
         final Set<String> known = Stream.concat(
                         evaluation.run().rows().stream().map(row -> row.key().transport()),
-                        manifest.leftOut().stream().map(Manifest.LeftOut::spec))
+                        manifest.skipped().stream().map(SkippedTransport::spec))
                 .collect(Collectors.toSet());
-        final Stream<Manifest.LeftOut> unavailable = manifest.transports().stream()
+        final Stream<SkippedTransport> unavailable = manifest.transports().stream()
                 .filter(transport -> !known.contains(transport.spec()))
-                .map(transport -> new Manifest.LeftOut(
+                .map(transport -> new SkippedTransport(
                         transport.spec(),
-                        transport.available()
-                                ? "no fork of it was finished"
-                                : "cannot run here: " + transport.reason()));
-        return Stream.concat(manifest.leftOut().stream(), unavailable).toList();
+                        transport.available() ? "no fork finished" : "cannot run here: " + transport.reason()));
+        return Stream.concat(manifest.skipped().stream(), unavailable).toList();
     }
 
     @Override
-    public Document document(final boolean isShort) {
-        return new RunDocument(this, !isShort || !evaluation.run().hasManifest()).document();
+    public Document document(final boolean isAbridged) {
+        return new RunDocument(this, !isAbridged || !evaluation.run().hasManifest()).document();
     }
 
     @Override
@@ -80,8 +80,8 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
         final Run run = evaluation.run();
         final RunHeader header = new RunHeader(run);
         final Map<String, String> headlines = new LinkedHashMap<>();
-        header.facts().forEach(fact -> headlines.put(fact.name(), fact.text()));
-        final Gate gate = evaluation.gate();
+        header.lines().forEach(line -> headlines.put(line.name(), line.text()));
+        final RegressionGate gate = evaluation.gate();
         final Fields data = new Fields()
                 .with("schema", "fizeau.table/2")
                 .with("run", run.location())
@@ -97,8 +97,9 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
                 .with(
                         "skipped",
                         skipped().stream()
-                                .map(left ->
-                                        new Fields().with("spec", left.spec()).with("reason", left.reason()))
+                                .map(skippedTransport -> new Fields()
+                                        .with("spec", skippedTransport.spec())
+                                        .with("reason", skippedTransport.reason()))
                                 .toList())
                 .with("problems", run.problems());
         AaFindings.of(evaluation).ifPresent(findings -> data.with("aa", findings.fields()));
@@ -106,10 +107,10 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
     }
 
     @Override
-    public Records records() {
+    public CsvRecords records() {
         final List<Fields> records = new ArrayList<>();
         for (final Scenario scenario : evaluation.scenarios()) {
-            for (final Member member : scenario.members()) {
+            for (final ScenarioMember member : scenario.members()) {
                 metrics(scenario).forEach(metric -> {
                     final MetricValue value = evaluation.value(member, metric);
                     // A row without any value keeps one record, which carries its findings.
@@ -122,7 +123,7 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
                 addCorrectedBounds(records, scenario, member);
             }
         }
-        return new Records(CSV_HEADER, records);
+        return new CsvRecords(CSV_HEADER, records);
     }
 
     private List<Metric> metrics(final Scenario scenario) {
@@ -131,22 +132,22 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
                         scenario.suite().metrics().stream(),
                         scenario.members().stream()
                                 .flatMap(member -> evaluation.comparisons(member).stream())
-                                .map(Comparison::metric),
-                        Column.CPU.metrics().stream(),
-                        Column.ALLOCATION.metrics().stream())
+                                .map(MetricComparison::metric),
+                        SuiteColumn.CPU.metrics().stream(),
+                        SuiteColumn.ALLOCATION.metrics().stream())
                 .flatMap(stream -> stream)
                 .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));
         return List.copyOf(metrics.values());
     }
 
-    private void addCorrectedBounds(final List<Fields> records, final Scenario scenario, final Member member) {
+    private void addCorrectedBounds(final List<Fields> records, final Scenario scenario, final ScenarioMember member) {
         final MetricValue raw = evaluation.value(member, Metrics.P99);
         CorrectedLatency.ofGeometricMeans(member.row(), Metrics.P99.id()).ifPresent(corrected -> {
-            for (final String end : List.of("low", "high")) {
-                final Metric metric = Metric.descriptive(Metrics.CORRECTED_P99.id() + ':' + end, "ns");
+            for (final String bound : List.of("low", "high")) {
+                final Metric metric = Metric.descriptive(Metrics.CORRECTED_P99.id() + ':' + bound, "ns");
                 records.add(record(scenario, member, metric, raw)
                         .with("basis", Basis.CORRECTED.label())
-                        .with("value", end.equals("low") ? corrected.lowNs() : corrected.highNs())
+                        .with("value", bound.equals("low") ? corrected.lowNs() : corrected.highNs())
                         .with("min", Double.NaN)
                         .with("max", Double.NaN)
                         .with("uncertain", corrected.isUncertain()));
@@ -154,9 +155,10 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
         });
     }
 
-    private Fields record(final Scenario scenario, final Member member, final Metric metric, final MetricValue value) {
+    private Fields record(
+            final Scenario scenario, final ScenarioMember member, final Metric metric, final MetricValue value) {
         final Run run = evaluation.run();
-        final Optional<Comparison> comparison = evaluation.comparison(member, metric);
+        final Optional<MetricComparison> comparison = evaluation.comparison(member, metric);
         final boolean isBaseline = evaluation.comparisons().stream()
                 .anyMatch(other -> other.baseline().equals(member.key())
                         && other.metric().id().equals(metric.id()));
@@ -170,7 +172,9 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
                 .with("variant", member.name())
                 .with(
                         "wait_strategy",
-                        run.transport(member.key()).map(TransportEntry::regime).orElse(""))
+                        run.transport(member.key())
+                                .map(ManifestTransport::waitStrategy)
+                                .orElse(""))
                 .with("metric", metric.id())
                 .with("primary", scenario.suite().primaryMetrics().contains(metric))
                 .with("unit", metric.unit())
@@ -191,7 +195,7 @@ public record RunTable(RunEvaluation evaluation) implements Answer {
                 .with(
                         "baseline_value",
                         comparison.map(found -> found.baselineValue().value()).orElse(Double.NaN))
-                .with(comparison.map(Comparison::columns).orElseGet(() -> withoutComparison(isBaseline)))
+                .with(comparison.map(MetricComparison::columns).orElseGet(() -> withoutComparison(isBaseline)))
                 .with(evaluation.validity(member).columns());
     }
 

@@ -1,11 +1,13 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Document.Table;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.validity.FindingKind;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -23,105 +25,113 @@ final class SweepDocument {
     }
 
     Document document() {
-        final List<Fact> remarks = new ArrayList<>(List.of(new Fact("legend", legend())));
-        remarks.add(new Fact("run", table.run().location().toString()));
+        final List<LabeledText> footer = new ArrayList<>(List.of(new LabeledText("legend", legend())));
+        footer.add(new LabeledText("run", table.run().location().toString()));
         return new Document(
-                Document.NARROW,
+                Document.NARROW_WIDTH,
                 title(),
-                new RunHeader(table.run()).facts(),
+                new RunHeader(table.run()).lines(),
                 table.curves().stream()
-                        .map(curve -> new Table(
-                                Document.joined(", ", curve.name(), curve.scenario(), curve.waitStrategy()),
+                        .map(curve -> new DocumentTable(
+                                Document.joinNonEmpty(", ", curve.name(), curve.scenario(), curve.waitStrategy()),
                                 grid(curve),
                                 results(curve)))
                         .toList(),
                 notes(),
-                remarks);
+                footer);
     }
 
     private String title() {
         final Manifest manifest = table.run().manifest();
         final List<String> slo = table.sweep().slo();
         return (manifest.complete() ? "" : "*** INCOMPLETE: " + manifest.incompleteReason() + " *** ")
-                + manifest.label() + ": " + manifest.topology() + ", latency against load, "
+                + manifest.label() + ": " + manifest.topology() + ", latency vs. load, "
                 + (slo.isEmpty() ? "no latency limit" : "limit " + String.join(", ", slo));
     }
 
-    private Grid grid(final SweepTable.Curve curve) {
+    private Grid grid(final SweepCurve curve) {
         final Grid grid = new Grid(
-                Grid.Column.right("offered/s"),
-                Grid.Column.right("sent/s"),
-                Grid.Column.right("p50"),
-                Grid.Column.right(RunDocument.RAW_P99),
-                Grid.Column.right("p99.9"),
-                Grid.Column.right("lag p99"),
-                Grid.Column.right("forks"),
-                Grid.Column.left("holds?"));
-        for (final SweepTable.Point point : curve.points()) {
+                GridColumn.right("offered/s"),
+                GridColumn.right("sent/s"),
+                GridColumn.right("p50"),
+                GridColumn.right(RunDocument.RAW_P99),
+                GridColumn.right("p99.9"),
+                GridColumn.right("lag p99"),
+                GridColumn.right("forks"),
+                GridColumn.left("result"));
+        for (final SweepPoint point : curve.points()) {
             grid.add(List.of(
                     rate(point.ratePerSecond()),
-                    Figures.count(point.achievedPerSecond().median()),
-                    Figures.duration(point.p50Ns()),
-                    Figures.duration(point.p99Ns()),
-                    Figures.duration(point.p999Ns()),
-                    Figures.duration(point.scheduleLagP99Ns()),
+                    NumberFormats.count(point.achievedPerSecond().median()),
+                    NumberFormats.duration(point.p50Ns()),
+                    NumberFormats.duration(point.p99Ns()),
+                    NumberFormats.duration(point.p999Ns()),
+                    NumberFormats.duration(point.scheduleLagP99Ns()),
                     Integer.toString(point.forks()),
                     verdict(point)));
         }
         return grid;
     }
 
-    private static List<Fact> results(final SweepTable.Curve curve) {
-        final List<Fact> facts = new ArrayList<>(List.of(new Fact("highest", highest(curve))));
-        if (curve.edges().size() > 1) {
-            facts.add(new Fact(
+    private static List<LabeledText> results(final SweepCurve curve) {
+        final List<LabeledText> lines = new ArrayList<>(List.of(new LabeledText("max rate", maxRateText(curve))));
+        if (curve.brackets().size() > 1) {
+            lines.add(new LabeledText(
                     "parts",
-                    "The " + curve.edges().size() + " parts " + (curve.partsDisagree() ? "DISAGREE" : "agree")
+                    "The " + curve.brackets().size() + " parts " + (curve.partsDisagree() ? "DISAGREE" : "agree")
                             + ", and the lowest result is reported: "
-                            + curve.edges().stream().map(SweepDocument::part).collect(Collectors.joining("; ")) + '.'));
+                            + curve.brackets().stream().map(SweepDocument::part).collect(Collectors.joining("; "))
+                            + '.'));
         }
-        return facts;
+        return lines;
     }
 
-    private static String part(final Manifest.Edge edge) {
-        return "part " + edge.part() + " held " + rate(edge.heldPerSecond()) + "/s"
-                + (Double.isNaN(edge.failedPerSecond()) ? "" : " and failed at " + rate(edge.failedPerSecond()) + "/s")
-                + (edge.isUnfinished() ? " (unfinished)" : "");
+    private static String part(final SweepBracket bracket) {
+        return "part " + bracket.part() + " sustained " + rate(bracket.sustainedPerSecond()) + "/s"
+                + (Double.isNaN(bracket.failedPerSecond())
+                        ? ""
+                        : " and failed at " + rate(bracket.failedPerSecond()) + "/s")
+                + (bracket.isUnfinished() ? " (unfinished)" : "");
     }
 
     /** Returns the highest sustainable rate with its uncertainty and the reason why the next rate failed. */
-    static String highest(final SweepTable.Curve curve) {
-        final Manifest.Edge edge = curve.edge();
-        final double highest = curve.highestPerSecond();
-        if (highest < edge.heldPerSecond()) {
-            return (highest > 0 ? rate(highest) + "/s is the highest valid rate; " : "no valid rate: ")
-                    + rate(edge.heldPerSecond()) + "/s held in all its forks, but is INVALID"
-                    + (Double.isNaN(edge.failedPerSecond())
+    static String maxRateText(final SweepCurve curve) {
+        final SweepBracket bracket = curve.bracket();
+        final double maxPerSecond = curve.maxSustainedPerSecond();
+        if (maxPerSecond < bracket.sustainedPerSecond()) {
+            return (maxPerSecond > 0 ? rate(maxPerSecond) + "/s is the highest valid rate; " : "no valid rate: ")
+                    + rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, but is INVALID"
+                    + (Double.isNaN(bracket.failedPerSecond())
                             ? ""
-                            : "; " + rate(edge.failedPerSecond()) + "/s failed in all");
+                            : "; " + rate(bracket.failedPerSecond()) + "/s failed in all");
         }
-        final String why = edge.why().isEmpty() ? "" : " (last fork: " + edge.why() + ')';
-        final String bracket = rate(edge.heldPerSecond()) + "/s held in all its forks, " + rate(edge.failedPerSecond())
-                + "/s failed in all" + why;
-        final String text = switch (edge.state()) {
-            case "FOUND" -> rate(edge.heldPerSecond()) + "/s: " + bracket;
-            case "DISPUTED" ->
-                rate(edge.heldPerSecond()) + "/s: " + bracket + "; forks disagreed in between, so the uncertainty is "
-                        + wide(edge);
-            case "NONE_HELD" ->
-                "none: no rate held in all its forks"
-                        + (Double.isNaN(edge.failedPerSecond())
+        final String failureNote =
+                bracket.failureReason().isEmpty() ? "" : " (last fork: " + bracket.failureReason() + ')';
+        final String bracketText = rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, "
+                + rate(bracket.failedPerSecond()) + "/s failed in all" + failureNote;
+        final String text = switch (bracket.state()) {
+            case "FOUND" -> rate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
+            case "INCONSISTENT" ->
+                rate(bracket.sustainedPerSecond()) + "/s: " + bracketText
+                        + "; forks disagreed in between, so the uncertainty is " + bracketWidth(bracket);
+            case "NONE_SUSTAINED" ->
+                "none: no rate was sustained by all forks"
+                        + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
-                                : ", and from " + rate(edge.failedPerSecond()) + "/s on all failed" + why);
-            case "NO_LIMIT" -> "over " + rate(edge.heldPerSecond()) + "/s, the highest rate that can be offered";
+                                : ", and all forks failed at " + rate(bracket.failedPerSecond()) + "/s and above"
+                                        + failureNote);
+            case "NO_LIMIT" ->
+                "over " + rate(bracket.sustainedPerSecond()) + "/s, the highest rate that can be offered";
             default ->
                 "not found yet: "
-                        + (edge.heldPerSecond() > 0 ? rate(edge.heldPerSecond()) + "/s held" : "nothing held")
-                        + (Double.isNaN(edge.failedPerSecond())
+                        + (bracket.sustainedPerSecond() > 0
+                                ? rate(bracket.sustainedPerSecond()) + "/s sustained"
+                                : "no rate sustained")
+                        + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
-                                : ", " + rate(edge.failedPerSecond()) + "/s failed");
+                                : ", " + rate(bracket.failedPerSecond()) + "/s failed");
         };
-        return text + (edge.isGeneratorLimited() ? "; the load generator is the bottleneck" : "");
+        return text + (bracket.isGeneratorLimited() ? "; the load generator is the bottleneck" : "");
     }
 
     private String legend() {
@@ -131,23 +141,24 @@ final class SweepDocument {
                 + (table.sweep().slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }
 
-    private static String verdict(final SweepTable.Point point) {
+    private static String verdict(final SweepPoint point) {
         return (point.validity().isValid() ? "" : "INVALID, ")
                 + point.outcome().label()
-                + (point.outcome() == SweepTable.Outcome.DISPUTED
-                        ? " (held in " + point.held() + " of " + point.forks() + ')'
+                + (point.outcome() == RateOutcome.INCONSISTENT
+                        ? " (sustained in " + point.sustained() + " of " + point.forks() + ')'
                         : "")
-                + (point.whys().isEmpty() ? "" : ": " + point.whys().get(0));
+                + (point.reasons().isEmpty() ? "" : ": " + point.reasons().get(0));
     }
 
-    private static String wide(final Manifest.Edge edge) {
-        return String.format(Locale.ROOT, "%.0f %%", (edge.failedPerSecond() / edge.heldPerSecond() - 1) * 100);
+    private static String bracketWidth(final SweepBracket bracket) {
+        return String.format(
+                Locale.ROOT, "%.0f %%", (bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1) * 100);
     }
 
     /** Uses four digits, because the probed rates differ by only a few percent. */
     static String rate(final double perSecond) {
         if (!Double.isFinite(perSecond)) {
-            return Figures.NONE;
+            return NumberFormats.NONE;
         }
         final double scaled = perSecond >= 1e6 ? perSecond / 1e6 : perSecond >= 1e4 ? perSecond / 1e3 : perSecond;
         final String unit = perSecond >= 1e6 ? "M" : perSecond >= 1e4 ? "k" : "";
@@ -160,10 +171,10 @@ final class SweepDocument {
 
     private List<String> notes() {
         final List<String> notes = new ArrayList<>();
-        for (final SweepTable.Curve curve : table.curves()) {
+        for (final SweepCurve curve : table.curves()) {
             final String name = curve.name() + ", " + curve.scenario();
             curve.setup().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
-            for (final SweepTable.Point point : curve.points()) {
+            for (final SweepPoint point : curve.points()) {
                 point.validity().findings().stream()
                         .filter(finding -> finding.invalidates() || finding.kind() == FindingKind.WARM_UP_UNSETTLED)
                         .forEach(finding -> notes.add(name + ", at " + rate(point.ratePerSecond()) + "/s: "
@@ -172,9 +183,9 @@ final class SweepDocument {
         }
         table.run()
                 .manifest()
-                .leftOut()
-                .forEach(left -> notes.add("not measured: " + left.spec() + ": " + left.reason()));
-        table.run().problems().forEach(problem -> notes.add("unread: " + problem));
+                .skipped()
+                .forEach(skipped -> notes.add("not measured: " + skipped.spec() + ": " + skipped.reason()));
+        table.run().problems().forEach(problem -> notes.add("read error: " + problem));
         return notes;
     }
 }

@@ -2,7 +2,8 @@ package io.fizeau.results.table;
 
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.document.Document.Fact;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
@@ -18,14 +19,14 @@ import java.util.stream.Stream;
 
 /** Presents the effective settings and threads that transports reported. Older runs have none. Stateless. */
 final class TransportSettings {
-    private static final List<String> ENDS = List.of("client", "server");
+    private static final List<String> SIDES = List.of("client", "server");
 
     private TransportSettings() {}
 
     /** Returns the driver threading modes, and a warning for each scenario whose rows differ in batch size. */
-    static List<Fact> summary(final RunEvaluation evaluation) {
+    static List<LabeledText> summary(final RunEvaluation evaluation) {
         final String drivers = evaluation.run().rows().stream()
-                .flatMap(row -> row.okForks().stream()
+                .flatMap(row -> row.successfulForks().stream()
                         .filter(fork -> !fork.note("clientDriver").isEmpty())
                         .map(fork -> (row.key().variant().isEmpty()
                                         ? row.key().transport()
@@ -33,21 +34,21 @@ final class TransportSettings {
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining("; "));
-        final List<Fact> facts = new ArrayList<>();
+        final List<LabeledText> lines = new ArrayList<>();
         if (!drivers.isEmpty()) {
-            facts.add(new Fact("driver", "Threading mode of " + drivers + '.'));
+            lines.add(new LabeledText("driver", "Threading mode of " + drivers + '.'));
         }
         evaluation.scenarios().stream()
                 .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
                 .flatMap(scenario -> unequalBatches(evaluation, scenario).stream())
                 .distinct()
-                .forEach(facts::add);
-        return facts;
+                .forEach(lines::add);
+        return lines;
     }
 
-    private static Optional<Fact> unequalBatches(final RunEvaluation evaluation, final Scenario scenario) {
+    private static Optional<LabeledText> unequalBatches(final RunEvaluation evaluation, final Scenario scenario) {
         final Map<String, String> sizes = new LinkedHashMap<>();
-        for (final Scenario.Member member : RunDocument.withoutFloors(scenario)) {
+        for (final ScenarioMember member : RunDocument.withoutHarnessBaseline(scenario)) {
             final MetricValue size = evaluation.value(member, Metrics.BATCH_SIZE);
             if (size.isPresent()) {
                 sizes.put(member.name(), size.text());
@@ -56,34 +57,34 @@ final class TransportSettings {
         return Set.copyOf(sizes.values()).size() < 2
                 ? Optional.empty()
                 : Optional.of(
-                        new Fact(
+                        new LabeledText(
                                 "batch",
                                 "Throughput was measured at different batch sizes: "
                                         + sizes.entrySet().stream()
                                                 .map(size -> size.getKey() + ' ' + size.getValue())
                                                 .collect(Collectors.joining(", "))
-                                        + ". For a fair comparison, gatherBytes and the message size must not exceed the smallest."));
+                                        + ". For a fair comparison, batchBytes and the message size must not exceed the smallest."));
     }
 
     /** Returns the settings and threads of client and server, once for each distinct value among a row's forks. */
-    static Stream<Fact> details(final Row row) {
-        return ENDS.stream()
-                .flatMap(end -> row.okForks().stream()
-                        .filter(fork -> !fork.note(end + "Settings").isEmpty())
-                        .map(fork -> new Fact(
-                                end,
-                                fork.note(end + "Settings")
+    static Stream<LabeledText> details(final Row row) {
+        return SIDES.stream()
+                .flatMap(side -> row.successfulForks().stream()
+                        .filter(fork -> !fork.note(side + "Settings").isEmpty())
+                        .map(fork -> new LabeledText(
+                                side,
+                                fork.note(side + "Settings")
                                                 .replaceAll("[?&]", " ")
                                                 .replace("+", " +") + "; transport threads: "
-                                        + fork.note(end + "TransportThreads"))))
+                                        + fork.note(side + "TransportThreads"))))
                 .distinct();
     }
 
     private static String driver(final ForkResult fork) {
         final String client = fork.note("clientDriver");
         final String server = fork.note("serverDriver");
-        final boolean isPinned =
-                ENDS.stream().allMatch(end -> fork.note(end + "DriverUnpinned").isEmpty());
+        final boolean isPinned = SIDES.stream()
+                .allMatch(side -> fork.note(side + "DriverUnpinned").isEmpty());
         return (server.isEmpty() || server.equals(client) ? client : "client " + client + ", server " + server)
                 + (isPinned ? "" : " (threads not pinned)");
     }

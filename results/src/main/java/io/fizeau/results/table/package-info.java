@@ -1,4 +1,4 @@
-/** The final table of a run: what it shows, and its renderings as text, CSV, JSON and Markdown. */
+/** The result tables of a run or sweep, as text, CSV, JSON and Markdown. */
 @NullMarked
 package io.fizeau.results.table;
 

@@ -1,7 +1,7 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,16 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values numbers and strings, named as in the template of the kind.
  */
-public record Finding(FindingKind kind, Severity severity, Map<String, Object> values) {
+public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Object> values) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)(?::([^}]+))?}");
-
-    /** The consequence of a finding. */
-    public enum Severity {
-        /** The row stays valid. */
-        WARNING,
-        /** The row is shown but excluded from comparisons. */
-        INVALID
-    }
 
     /** Copies the values and keeps their order. */
     public Finding {
@@ -60,12 +52,12 @@ public record Finding(FindingKind kind, Severity severity, Map<String, Object> v
         for (int i = 0; i < values.length; i++) {
             named.put(names.get(i), values[i]);
         }
-        return new Finding(kind, invalidates ? Severity.INVALID : Severity.WARNING, named);
+        return new Finding(kind, invalidates ? FindingSeverity.INVALID : FindingSeverity.WARNING, named);
     }
 
     /** Returns whether the row is invalid because of this finding. */
     public boolean invalidates() {
-        return severity == Severity.INVALID;
+        return severity == FindingSeverity.INVALID;
     }
 
     /** Returns a few words without values, for a table cell. */
@@ -96,10 +88,10 @@ public record Finding(FindingKind kind, Severity severity, Map<String, Object> v
             return value.toString();
         }
         return switch (format) {
-            case "ns" -> Figures.duration(number.doubleValue());
-            case "%" -> Figures.percent(number.doubleValue());
-            case "#" -> Figures.significant(number.doubleValue());
-            default -> Figures.counted(number.longValue(), format);
+            case "ns" -> NumberFormats.duration(number.doubleValue());
+            case "%" -> NumberFormats.percent(number.doubleValue());
+            case "#" -> NumberFormats.significant(number.doubleValue());
+            default -> NumberFormats.pluralize(number.longValue(), format);
         };
     }
 }

@@ -9,191 +9,190 @@ package io.fizeau.results.validity;
  */
 public enum FindingKind {
     /** The transport cannot run on the host. */
-    TRANSPORT_UNAVAILABLE(Group.SETUP, "transport unavailable", "transport unavailable: {reason}"),
+    TRANSPORT_UNAVAILABLE(FindingCategory.SETUP, "transport unavailable", "transport unavailable: {reason}"),
     /** The manifest has no metadata for the transport. */
-    TRANSPORT_UNKNOWN(Group.SETUP, "transport not in manifest", "the manifest does not list this transport"),
+    TRANSPORT_UNKNOWN(FindingCategory.SETUP, "transport not in manifest", "the manifest does not list this transport"),
     /** The transport failed the TCK. */
-    TCK_FAILED(Group.SETUP, "conformance tests failed", "conformance tests failed: {detail}"),
+    TCK_FAILED(FindingCategory.SETUP, "conformance tests failed", "conformance tests failed: {detail}"),
     /** The TCK was skipped. */
-    TCK_NOT_RUN(Group.SETUP, "conformance tests not run", "conformance tests not run: {detail}"),
+    TCK_NOT_RUN(FindingCategory.SETUP, "conformance tests not run", "conformance tests not run: {detail}"),
     /** The transport passed the TCK with a warning. */
-    TCK_WARNING(Group.SETUP, "conformance warning", "conformance tests passed with a warning: {detail}"),
+    TCK_WARNING(FindingCategory.SETUP, "conformance warning", "conformance tests passed with a warning: {detail}"),
     /** Client and server ran on different JDK versions, garbage collectors or heap sizes. */
-    JVM_MISMATCH(Group.SETUP, "JVMs differ", "client and server ran on different JVMs: {client} and {server}"),
+    JVM_MISMATCH(
+            FindingCategory.SETUP, "JVMs differ", "client and server ran on different JVMs: {client} and {server}"),
     /** Forks could not be time-sliced, so their ratios include the changes of host speed. */
-    NOT_SLICED(Group.SETUP, "not sliced", "not time-sliced in {affected} of {forks:fork}: {reason}"),
+    NOT_SLICED(FindingCategory.SETUP, "not sliced", "not time-sliced in {affected} of {forks:fork}: {reason}"),
 
     /** Forks failed or their files are unreadable. */
-    FORKS_FAILED(Group.FORKS, "forks failed", "{failed} of {forks:fork} failed: {reason}"),
+    FORKS_FAILED(FindingCategory.FORKS, "forks failed", "{failed} of {forks:fork} failed: {reason}"),
     /** The run ended before its last planned round. */
-    RUN_INCOMPLETE(Group.FORKS, "forks missing", "forks missing: the run stopped after {finished} of {planned} rounds"),
+    RUN_INCOMPLETE(
+            FindingCategory.FORKS,
+            "forks missing",
+            "forks missing: the run stopped after {finished} of {planned} rounds"),
     /** Other rows of the benchmark have forks in rounds in which this row has none. */
-    FORKS_MISSING(Group.FORKS, "forks missing", "{missing:fork} missing: no fork in round {rounds}"),
+    FORKS_MISSING(FindingCategory.FORKS, "forks missing", "{missing:fork} missing: no fork in round {rounds}"),
 
     /** Forks succeeded without a sample. */
-    NO_SAMPLES(Group.SAMPLES, "no samples", "nothing was measured in {affected} of {forks:fork}"),
+    NO_SAMPLES(FindingCategory.SAMPLES, "no samples", "nothing was measured in {affected} of {forks:fork}"),
     /** Iterations have no finite score. */
     EMPTY_ITERATIONS(
-            Group.SAMPLES, "empty iterations", "{affected} of {iterations} iterations have no score and are excluded"),
+            FindingCategory.SAMPLES,
+            "empty iterations",
+            "{affected} of {iterations} iterations have no score and are excluded"),
     /** Forks were measured before their warm-up had settled. */
-    WARM_UP_UNSETTLED(Group.SAMPLES, "warm-up not settled", "warm-up had not settled in {affected} of {forks:fork}"),
+    WARM_UP_UNSETTLED(
+            FindingCategory.SAMPLES, "warm-up not settled", "warm-up had not settled in {affected} of {forks:fork}"),
     /** The two halves of a fork differ. */
     NOT_STEADY(
-            Group.SAMPLES,
+            FindingCategory.SAMPLES,
             "not steady",
             "not steady: in {affected} of {forks:fork} the second half differs from the first by more than {limit:%}"),
 
     /** A percentile exceeds a higher one. */
     PERCENTILES_OUT_OF_ORDER(
-            Group.INVARIANT,
+            FindingCategory.INVARIANT,
             "percentiles out of order",
             "percentiles out of order: {metric} {valueNs:ns} > {limit} {limitNs:ns}"),
     /** A duration exceeds one that contains it. */
     PART_EXCEEDS_WHOLE(
-            Group.INVARIANT,
+            FindingCategory.INVARIANT,
             "inconsistent metrics",
             "inconsistent metrics: {metric} {valueNs:ns} > {limit} {limitNs:ns}"),
     /** More messages were accepted than scheduled, or have an outcome than were accepted. */
     COUNTERS_INCONSISTENT(
-            Group.INVARIANT,
+            FindingCategory.INVARIANT,
             "counters inconsistent",
             "message counters inconsistent: {scheduled} scheduled, {accepted} accepted, {outcomes} on time, late or lost"),
     /** Incompressible payload arrived faster than the emulated link can carry it. */
     LINK_RATE_EXCEEDED(
-            Group.INVARIANT, "link rate exceeded", "link rate exceeded: goodput {goodputMbit:#} > {linkMbit:#} Mbit/s"),
+            FindingCategory.INVARIANT,
+            "link rate exceeded",
+            "link rate exceeded: goodput {goodputMbit:#} > {linkMbit:#} Mbit/s"),
     /** A row has several successful forks in a round, or forks outside the planned rounds. */
     FORKS_DO_NOT_MATCH_ROUNDS(
-            Group.INVARIANT, "forks do not match rounds", "forks do not match rounds: {forks:fork} in {rounds:round}"),
+            FindingCategory.INVARIANT,
+            "forks do not match rounds",
+            "forks do not match rounds: {forks:fork} in {rounds:round}"),
 
     /** The transport did not accept the offered rate, so its latency grows with the duration of the measurement. */
     RATE_NOT_REACHED(
-            Group.DELIVERY,
+            FindingCategory.DELIVERY,
             "rate not reached",
             "rate not reached: {affected} of {forks:fork} accepted less than {requiredPercent:#} % of the scheduled messages"
                     + " in time (min {minPercent:#} %); these forks have no latency"),
     /** Messages were lost. This invalidates the row of a reliable transport. */
-    MESSAGES_LOST(Group.DELIVERY, "messages lost", "{messages:message} lost"),
+    MESSAGES_LOST(FindingCategory.DELIVERY, "messages lost", "{messages:message} lost"),
     /** Responses did not arrive before the deadline. */
-    DEADLINE_MISSED(Group.DELIVERY, "deadline missed", "{messages:message} without a response before the deadline"),
+    DEADLINE_MISSED(
+            FindingCategory.DELIVERY, "deadline missed", "{messages:message} without a response before the deadline"),
     /** Messages arrived with altered content. */
-    MESSAGES_CORRUPT(Group.DELIVERY, "messages corrupt", "{messages:message} corrupt"),
+    MESSAGES_CORRUPT(FindingCategory.DELIVERY, "messages corrupt", "{messages:message} corrupt"),
     /** Messages arrived more than once. This invalidates the row of a reliable transport. */
-    MESSAGES_DUPLICATED(Group.DELIVERY, "messages duplicated", "{messages:message} duplicated"),
+    MESSAGES_DUPLICATED(FindingCategory.DELIVERY, "messages duplicated", "{messages:message} duplicated"),
     /** Messages arrived out of order. This invalidates the row of an ordered transport. */
-    MESSAGES_REORDERED(Group.DELIVERY, "messages reordered", "{messages:message} out of order"),
+    MESSAGES_REORDERED(FindingCategory.DELIVERY, "messages reordered", "{messages:message} out of order"),
 
     /** The load generator's own schedule lag is a significant part of the response time. */
     SCHEDULE_LAG(
-            Group.GENERATOR,
+            FindingCategory.GENERATOR,
             "schedule lag",
             "schedule lag of the load generator: up to {lagNs:ns} at {percentile} in {affected} of {forks:fork}, more than"
                     + " {limit:%} of the response time; the transport did not cause it"),
 
     /** The emulated link failed, was bypassed or dropped packets that it should have delivered. */
-    LINK_FAULT(Group.LINK, "link fault", "emulated link: {detail}"),
+    LINK_FAULT(FindingCategory.LINK, "link fault", "emulated link: {detail}"),
     /** The mean delay of the emulated link differs from the configured delay. */
-    LINK_DELAY_INACCURATE(Group.LINK, "link delay inaccurate", "emulated link: {detail}"),
+    LINK_DELAY_INACCURATE(FindingCategory.LINK, "link delay inaccurate", "emulated link: {detail}"),
     /** The row has an impairment, but forks ran without an emulated link. */
-    IMPAIRMENT_NOT_APPLIED(Group.LINK, "impairment not applied", "measured without the impairment {impairment}"),
+    IMPAIRMENT_NOT_APPLIED(
+            FindingCategory.LINK, "impairment not applied", "measured without the impairment {impairment}"),
     /** A socket receive buffer overflowed. */
     RECEIVE_BUFFER_OVERRUN(
-            Group.LINK, "receive buffer overrun", "a socket receive buffer overflowed in {affected} of {forks:fork}"),
+            FindingCategory.LINK,
+            "receive buffer overrun",
+            "a socket receive buffer overflowed in {affected} of {forks:fork}"),
     /** Aeron's default window may be smaller than the bandwidth-delay product. */
     WINDOW_LIMITED(
-            Group.LINK,
+            FindingCategory.LINK,
             "window may limit the rate",
             "Aeron's default window of 128 KiB per RTT may limit this rate: add rate= to the impairment, or set the option"
                     + " window"),
 
     /** More threads spin than the CPU affinity allows to run. */
-    CPUS_OVERSUBSCRIBED(Group.CPU, "too few CPUs", "{threads} spinning threads ({roles}) on {cpus:CPU}"),
+    CPUS_OVERSUBSCRIBED(FindingCategory.CPU, "too few CPUs", "{threads} spinning threads ({roles}) on {cpus:CPU}"),
     /** Client and server spin on the same CPU. */
-    CPU_SHARED(Group.CPU, "CPU shared", "the client and the server thread both spin on CPU {cpu}"),
+    CPU_SHARED(FindingCategory.CPU, "CPU shared", "the client and the server thread both spin on CPU {cpu}"),
     /** Client and server of a throughput benchmark seldom ran at the same time. */
     CPU_CONTENTION(
-            Group.CPU,
+            FindingCategory.CPU,
             "CPU contention",
             "client or server was preempted for {fraction:%} of the time, so throughput measures the scheduler and a verdict may"
                     + " be wrong; stop other processes"),
     /** The threads of an external media driver are unknown. */
     EXTERNAL_DRIVER(
-            Group.CPU, "external media driver", "the spinning threads of the external media driver are not counted"),
+            FindingCategory.CPU,
+            "external media driver",
+            "the spinning threads of the external media driver are not counted"),
 
     /** The hypervisor ran other guests. */
-    CPU_STEAL(Group.NOISE, "CPU steal", "noise: CPU steal of up to {max:%} in {affected} of {forks:fork}"),
+    CPU_STEAL(FindingCategory.NOISE, "CPU steal", "noise: CPU steal of up to {max:%} in {affected} of {forks:fork}"),
     /** The host dropped datagrams. */
-    HOST_DROPS(Group.NOISE, "host drops", "noise: the host dropped up to {max:datagram} in {affected} of {forks:fork}"),
+    HOST_DROPS(
+            FindingCategory.NOISE,
+            "host drops",
+            "noise: the host dropped up to {max:datagram} in {affected} of {forks:fork}"),
     /** A sleeping thread woke late. */
-    HICCUP(Group.NOISE, "hiccup", "noise: a hiccup of up to {max:ns} in the {process} in {affected} of {forks:fork}"),
+    HICCUP(
+            FindingCategory.NOISE,
+            "hiccup",
+            "noise: a hiccup of up to {max:ns} in the {process} in {affected} of {forks:fork}"),
     /** Garbage collection or safepoints paused a JVM. */
     JVM_PAUSES(
-            Group.NOISE,
+            FindingCategory.NOISE,
             "JVM pauses",
             "noise: JVM pauses of up to {max:%} of the time in the {process} in {affected} of {forks:fork}"),
 
     /** The independence check of stall correction failed in at least one fork. */
     DEPENDENT_STALLS(
-            Group.TAIL,
+            FindingCategory.TAIL,
             "dependent stalls",
             "stalls were not independent of the messages in some forks, which therefore exclude nothing"),
     /** The stalled fraction is consistently higher than that of the compared rows in the same rounds. */
     STALLS_FOLLOW_TRANSPORT(
-            Group.TAIL,
+            FindingCategory.TAIL,
             "may cause stalls",
             "stalled more than the other transports in the same rounds, so it may cause the stalls"),
     /** Other threads of the client or the server used a significant amount of CPU time. */
     OWN_THREADS(
-            Group.TAIL,
+            FindingCategory.TAIL,
             "background threads",
             "JIT, GC or transport threads used more than 1% of a CPU; their delays are not corrected"),
     /** The p99 is close to that of the in-process baseline with the same parameters. */
     NOISE_FLOOR(
-            Group.TAIL,
+            FindingCategory.TAIL,
             "noise floor",
             "p99 is at the noise floor of this machine: the in-process baseline has a similar p99"),
     /** The fork removed stalls from its only distribution, so the raw values cannot be recovered. */
     LEGACY_CORRECTION(
-            Group.TAIL,
+            FindingCategory.TAIL,
             "not raw",
             "not raw: an earlier build removed host stalls from balancing, caching, failover and hit times");
 
-    /** What a finding is about. */
-    public enum Group {
-        /** The transport and the JVMs. */
-        SETUP,
-        /** Failed and missing forks. */
-        FORKS,
-        /** The amount and the steadiness of the samples. */
-        SAMPLES,
-        /** Impossible values, which indicate a fault in the harness or a damaged file. */
-        INVARIANT,
-        /** Messages that were not accepted or not delivered correctly. Overload causes these. */
-        DELIVERY,
-        /** The load generator. */
-        GENERATOR,
-        /** The emulated link. */
-        LINK,
-        /** Spinning threads and CPU affinity. */
-        CPU,
-        /** Interference by the host or the JVM. */
-        NOISE,
-        /** Tail latency that may be attributed to the wrong cause. */
-        TAIL
-    }
-
-    private final Group group;
+    private final FindingCategory category;
     private final String label;
     private final String template;
 
-    FindingKind(final Group group, final String label, final String template) {
-        this.group = group;
+    FindingKind(final FindingCategory category, final String label, final String template) {
+        this.category = category;
         this.label = label;
         this.template = template;
     }
 
-    /** Returns what findings of this kind are about. */
-    public Group group() {
-        return group;
+    /** Returns the category of this kind. */
+    public FindingCategory category() {
+        return category;
     }
 
     /** Returns a few words for a table cell. */

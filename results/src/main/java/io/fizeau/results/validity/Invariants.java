@@ -31,16 +31,16 @@ final class Invariants {
     private static final String MAX = ":max";
 
     /** With the other faults, the leader keeps responding while a node starts an election. */
-    private static final Set<String> OUTAGES = Set.of("leader-stops", "leader-cut-off");
+    private static final Set<String> OUTAGE_FAULTS = Set.of("leader-stops", "leader-partitioned");
 
-    private static final Pattern RATE = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
+    private static final Pattern RATE_SETTING = Pattern.compile("(?:^|:)(?:up\\.)?rate=(\\d+(?:\\.\\d+)?)([kmg]?)bit");
     private static final Map<String, Double> MBIT_PER_UNIT = Map.of("", 1e-6, "k", 1e-3, "m", 1.0, "g", 1e3);
 
     private Invariants() {}
 
     /** Returns the first violation of each invariant. Absent metrics violate nothing. */
     static Stream<Finding> findings(final Run run, final Row row) {
-        final List<ForkResult> forks = row.okForks();
+        final List<ForkResult> forks = row.successfulForks();
         return Stream.of(
                         Stream.concat(forks.stream().flatMap(Invariants::percentiles), displayedPercentiles(row)),
                         forks.stream().flatMap(fork -> Stream.concat(durations(row, fork), counters(fork))),
@@ -50,7 +50,7 @@ final class Invariants {
     }
 
     /** Returns whether the score counts delivered messages. That of an open loop includes those in buffers and lost ones. */
-    static boolean isStream(final Row row) {
+    static boolean isThroughputRow(final Row row) {
         return row.suite()
                 .filter(suite -> suite.primaryMetrics().contains(Metrics.THROUGHPUT))
                 .isPresent();
@@ -62,7 +62,7 @@ final class Invariants {
                 .filter(label -> label.endsWith(MAX))
                 .sorted()
                 .map(label -> label.substring(0, label.length() - MAX.length()))
-                .flatMap(latency -> ascending(
+                .flatMap(latency -> checkAscending(
                         FindingKind.PERCENTILES_OUT_OF_ORDER,
                         fork,
                         HISTOGRAM_TOLERANCE,
@@ -73,9 +73,9 @@ final class Invariants {
 
     /** Checks the medians, which can combine values from the JMH file with values from the histogram logs. */
     private static Stream<Finding> displayedPercentiles(final Row row) {
-        return ascending(
+        return checkAscending(
                 FindingKind.PERCENTILES_OUT_OF_ORDER,
-                point -> ForkMetrics.over(row, Percentile.of(row, point)).median(),
+                point -> ForkMetrics.summarize(row, Percentile.of(row, point)).median(),
                 HISTOGRAM_TOLERANCE,
                 List.of("p50", "p99", "max"));
     }
@@ -85,7 +85,7 @@ final class Invariants {
         final List<List<String>> chains = new ArrayList<>(List.of(
                 List.of(StallMetrics.CORRECTED + MAX, raw + MAX),
                 List.of("copy:max", "service:max"),
-                List.of("failover:gap", "failover:longest")));
+                List.of("failover:gap", "failover:maxGap")));
         // Missing messages have no service time, so they shift the ranks of the response times.
         for (final String point : OpenLoopMetrics.missing(fork) == 0 ? Metrics.PERCENTILES : List.of("max")) {
             chains.add(List.of("flight:" + point, "service:" + point, "response:" + point));
@@ -93,9 +93,10 @@ final class Invariants {
         }
         return Stream.concat(
                 chains.stream()
-                        .flatMap(chain -> ascending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain)),
-                OUTAGES.contains(row.key().param("fault"))
-                        ? ascending(
+                        .flatMap(chain ->
+                                checkAscending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain)),
+                OUTAGE_FAULTS.contains(row.key().param("fault"))
+                        ? checkAscending(
                                 FindingKind.PART_EXCEEDS_WHOLE,
                                 fork,
                                 IN_FLIGHT_TOLERANCE,
@@ -104,27 +105,27 @@ final class Invariants {
     }
 
     private static Stream<Finding> counters(final ForkResult fork) {
-        final double due = OpenLoopMetrics.count(fork, "due");
+        final double scheduled = OpenLoopMetrics.count(fork, "scheduled");
         final double accepted = OpenLoopMetrics.count(fork, "accepted");
         final double outcomes = Stream.of("onTime", "late", "lost")
                 .mapToDouble(outcome -> OpenLoopMetrics.count(fork, outcome))
                 .sum();
-        if (accepted <= due && outcomes <= accepted) {
+        if (accepted <= scheduled && outcomes <= accepted) {
             return Stream.empty();
         }
         return Stream.of(Finding.invalid(
-                FindingKind.COUNTERS_INCONSISTENT, Math.round(due), Math.round(accepted), Math.round(outcomes)));
+                FindingKind.COUNTERS_INCONSISTENT, Math.round(scheduled), Math.round(accepted), Math.round(outcomes)));
     }
 
     /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
     private static Stream<Finding> linkRate(final Run run, final Row row, final ForkResult fork) {
-        final Matcher rate = RATE.matcher(fork.note("impairment"));
+        final Matcher rate = RATE_SETTING.matcher(fork.note("impairment"));
         if (!rate.find()) {
             return Stream.empty();
         }
         final double linkMbit =
                 Double.parseDouble(rate.group(1)) * MBIT_PER_UNIT.getOrDefault(rate.group(2), Double.NaN);
-        final double goodputMbit = isStreamOverLink(run, row, fork)
+        final double goodputMbit = isThroughputOverLink(run, row, fork)
                 ? ForkMetrics.perSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
                 : ForkMetrics.secondary(fork, "goodput");
         return goodputMbit > BURST_TOLERANCE * linkMbit
@@ -132,8 +133,8 @@ final class Invariants {
                 : Stream.empty();
     }
 
-    private static boolean isStreamOverLink(final Run run, final Row row, final ForkResult fork) {
-        return isStream(row)
+    private static boolean isThroughputOverLink(final Run run, final Row row, final ForkResult fork) {
+        return isThroughputRow(row)
                 && fork.note("server").equals("process")
                 && run.transport(row.key())
                         .filter(transport -> transport.guarantees().contains("cross-host"))
@@ -145,7 +146,7 @@ final class Invariants {
         if (!run.hasManifest() || planned == 0 || run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
-        final List<ForkResult> forks = row.okForks();
+        final List<ForkResult> forks = row.successfulForks();
         final long rounds = forks.stream()
                 .mapToInt(fork -> fork.entry().round())
                 .filter(round -> round < planned)
@@ -156,12 +157,12 @@ final class Invariants {
                 : Stream.of(Finding.invalid(FindingKind.FORKS_DO_NOT_MATCH_ROUNDS, forks.size(), rounds));
     }
 
-    private static Stream<Finding> ascending(
+    private static Stream<Finding> checkAscending(
             final FindingKind kind, final ForkResult fork, final double tolerance, final List<String> labels) {
-        return ascending(kind, label -> ForkMetrics.merged(fork, label), tolerance, labels);
+        return checkAscending(kind, label -> ForkMetrics.merged(fork, label), tolerance, labels);
     }
 
-    private static Stream<Finding> ascending(
+    private static Stream<Finding> checkAscending(
             final FindingKind kind,
             final ToDoubleFunction<String> durationNs,
             final double tolerance,

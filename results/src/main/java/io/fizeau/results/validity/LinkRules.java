@@ -19,22 +19,22 @@ final class LinkRules {
     }
 
     static Stream<Finding> findings(final Run run, final Row row) {
-        final List<ForkResult> linked = row.okForks().stream()
+        final List<ForkResult> emulatedForks = row.successfulForks().stream()
                 .filter(fork -> fork.entry().notes().containsKey("link"))
                 .toList();
         final String impairment = row.key().param("impair");
-        final long overruns = linked.stream()
+        final long overruns = emulatedForks.stream()
                 .filter(fork -> fork.note("link.receiverOverruns").matches("0*[1-9]\\d*"))
                 .count();
         final Stream.Builder<Finding> findings = Stream.builder();
-        linked.stream().flatMap(fork -> fault(row, fork)).distinct().forEach(findings);
+        emulatedForks.stream().flatMap(fork -> fault(row, fork)).distinct().forEach(findings);
         if (overruns > 0) {
-            findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overruns, linked.size()));
+            findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overruns, emulatedForks.size()));
         }
-        if (linked.stream().anyMatch(fork -> hasDefaultWindow(fork) && measuresRate(row, fork))) {
+        if (emulatedForks.stream().anyMatch(fork -> hasDefaultWindow(fork) && measuresRate(row, fork))) {
             findings.add(Finding.warning(FindingKind.WINDOW_LIMITED));
         }
-        if (linked.size() < row.okForks().size() && !NO_IMPAIRMENT.contains(impairment)) {
+        if (emulatedForks.size() < row.successfulForks().size() && !NO_IMPAIRMENT.contains(impairment)) {
             findings.add(Finding.invalid(FindingKind.IMPAIRMENT_NOT_APPLIED, impairment));
         }
         return findings.build();
@@ -56,10 +56,10 @@ final class LinkRules {
         return !fork.note("clientDriver").isEmpty()
                 && fork.note("impairment").contains("delay=")
                 && List.of(fork.note("clientSettings").split("[?&+]", -1))
-                        .containsAll(List.of("pathBytes=0", "window=131072"));
+                        .containsAll(List.of("pathBytes=0", "windowBytes=131072"));
     }
 
     private static boolean measuresRate(final Row row, final ForkResult fork) {
-        return Invariants.isStream(row) || fork.secondary("goodput").isPresent();
+        return Invariants.isThroughputRow(row) || fork.secondary("goodput").isPresent();
     }
 }

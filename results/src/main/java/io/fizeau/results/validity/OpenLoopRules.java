@@ -2,10 +2,11 @@ package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.ScheduleLag;
 import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportEntry;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,15 +22,15 @@ final class OpenLoopRules {
     }
 
     static boolean recordsStalls(final Row row) {
-        return ForkMetrics.over(row, StallMetrics::fraction).isPresent();
+        return ForkMetrics.summarize(row, StallMetrics::fraction).isPresent();
     }
 
     private static Stream<Finding> rate(final Row row) {
-        final DoubleSummaryStatistics accepted = row.okForks().stream()
+        final DoubleSummaryStatistics accepted = row.successfulForks().stream()
                 .filter(fork -> !OpenLoopMetrics.isRateReached(fork))
-                .mapToDouble(OpenLoopMetrics::inTimeShare)
+                .mapToDouble(OpenLoopMetrics::acceptedInTimeFraction)
                 .summaryStatistics();
-        final int forks = row.okForks().size();
+        final int forks = row.successfulForks().size();
         return accepted.getCount() == 0
                 ? Stream.empty()
                 : Stream.of(Finding.of(
@@ -37,31 +38,31 @@ final class OpenLoopRules {
                         accepted.getCount() > ValidityRules.MAX_AFFECTED_FRACTION * forks,
                         accepted.getCount(),
                         forks,
-                        100 * OpenLoopMetrics.LEAST_ACCEPTED,
+                        100 * OpenLoopMetrics.MIN_ACCEPTED_FRACTION,
                         100 * accepted.getMin()));
     }
 
     private static Stream<Finding> scheduleLag(final Row row) {
-        final List<OpenLoopMetrics.Lateness> lags = row.okForks().stream()
-                .flatMap(fork -> OpenLoopMetrics.spoilingLateness(fork).stream())
+        final List<ScheduleLag> lags = row.successfulForks().stream()
+                .flatMap(fork -> OpenLoopMetrics.excessiveScheduleLag(fork).stream())
                 .toList();
         // Host stalls explain the schedule lag of a row that records them, and are reported separately.
         if (lags.isEmpty() || recordsStalls(row)) {
             return Stream.empty();
         }
-        final OpenLoopMetrics.Lateness worst = lags.stream().reduce(lags.get(0), (a, b) -> a.ns() >= b.ns() ? a : b);
+        final ScheduleLag worst = lags.stream().reduce(lags.get(0), (a, b) -> a.ns() >= b.ns() ? a : b);
         return Stream.of(Finding.warning(
                 FindingKind.SCHEDULE_LAG,
                 worst.ns(),
                 worst.isMax() ? "max" : "p99",
                 lags.size(),
-                row.okForks().size(),
-                OpenLoopMetrics.MOST_LATENESS));
+                row.successfulForks().size(),
+                OpenLoopMetrics.MAX_SCHEDULE_LAG_FRACTION));
     }
 
     private static Stream<Finding> counters(final Run run, final Row row) {
         final List<String> guarantees =
-                run.transport(row.key()).map(TransportEntry::guarantees).orElse(List.of());
+                run.transport(row.key()).map(ManifestTransport::guarantees).orElse(List.of());
         final boolean isReliable = guarantees.contains("reliable");
         return Stream.of(
                         // Over an impaired link, loss recovery can take longer than the deadline.
@@ -74,7 +75,7 @@ final class OpenLoopRules {
 
     private static Stream<Finding> counter(
             final Row row, final String counter, final FindingKind kind, final boolean violatesGuarantee) {
-        final long count = Math.round(row.okForks().stream()
+        final long count = Math.round(row.successfulForks().stream()
                 .mapToDouble(fork -> OpenLoopMetrics.count(fork, counter))
                 .sum());
         return count == 0 ? Stream.empty() : Stream.of(Finding.of(kind, violatesGuarantee, count));

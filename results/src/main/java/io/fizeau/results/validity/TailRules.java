@@ -5,9 +5,9 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportEntry;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Suite;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Warns if tail latency may be attributed to the wrong cause, host or transport. */
 final class TailRules {
-    private static final double MAX_OWN_FRACTION = 0.01;
+    private static final double MAX_OWN_THREADS_CPU_FRACTION = 0.01;
     private static final double MAX_FLOOR_RATIO = 1.5;
     private static final double MAX_STALL_RATIO = 1.5;
     private static final double MAX_STALL_EXCESS = 0.02;
@@ -30,15 +30,15 @@ final class TailRules {
 
     static Stream<Finding> findings(final Run run, final Row row) {
         final Stream.Builder<FindingKind> kinds = Stream.builder();
-        if (row.okForks().stream().anyMatch(fork -> ForkMetrics.count(fork, StallMetrics.DEPENDENT) > 0)) {
+        if (row.successfulForks().stream().anyMatch(fork -> ForkMetrics.count(fork, StallMetrics.DEPENDENT) > 0)) {
             kinds.add(FindingKind.DEPENDENT_STALLS);
         }
         if (isStalledMoreThanPeers(run, row)) {
             kinds.add(FindingKind.STALLS_FOLLOW_TRANSPORT);
         }
-        if (ForkMetrics.over(row, fork -> ForkMetrics.merged(fork, StallMetrics.OWN))
+        if (ForkMetrics.summarize(row, fork -> ForkMetrics.merged(fork, StallMetrics.OWN_THREADS))
                         .median()
-                > MAX_OWN_FRACTION) {
+                > MAX_OWN_THREADS_CPU_FRACTION) {
             kinds.add(FindingKind.OWN_THREADS);
         }
         if (!isBaseline(run, row)
@@ -46,32 +46,32 @@ final class TailRules {
                         .anyMatch(other -> isBaseline(run, other) && isPeer(row, other) && isAtFloor(row, other))) {
             kinds.add(FindingKind.NOISE_FLOOR);
         }
-        if (row.okForks().stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
+        if (row.successfulForks().stream().anyMatch(StallMetrics::hasLegacyCorrection)) {
             kinds.add(FindingKind.LEGACY_CORRECTION);
         }
         return kinds.build().map(Finding::warning);
     }
 
     private static boolean isStalledMoreThanPeers(final Run run, final Row row) {
-        if (ForkMetrics.over(row, StallMetrics::fraction).count() < MIN_ROUNDS) {
+        if (ForkMetrics.summarize(row, StallMetrics::fraction).count() < MIN_ROUNDS) {
             return false;
         }
         final List<ForkResult> peers = run.rows().stream()
                 .filter(other -> isPeer(row, other))
-                .flatMap(other -> other.okForks().stream())
+                .flatMap(other -> other.successfulForks().stream())
                 .toList();
         int higherRounds = 0;
-        for (final ForkResult fork : row.okForks()) {
+        for (final ForkResult fork : row.successfulForks()) {
             final List<ForkResult> sameRound = peers.stream()
                     .filter(peer -> peer.entry().round() == fork.entry().round())
                     .toList();
-            final double typical =
-                    ForkMetrics.over(sameRound, StallMetrics::fraction).median();
-            if (StallMetrics.fraction(fork) > Math.max(MAX_STALL_RATIO * typical, typical + MAX_STALL_EXCESS)) {
+            final double peerMedian =
+                    ForkMetrics.summarize(sameRound, StallMetrics::fraction).median();
+            if (StallMetrics.fraction(fork) > Math.max(MAX_STALL_RATIO * peerMedian, peerMedian + MAX_STALL_EXCESS)) {
                 higherRounds++;
             }
         }
-        return higherRounds >= MIN_FRACTION_OF_ROUNDS * row.okForks().size();
+        return higherRounds >= MIN_FRACTION_OF_ROUNDS * row.successfulForks().size();
     }
 
     private static boolean isAtFloor(final Row row, final Row baseline) {
@@ -82,8 +82,8 @@ final class TailRules {
         }
         final Percentile raw = Percentile.of(row, P99);
         return isSimilar(
-                ForkMetrics.over(row, raw).median(),
-                ForkMetrics.over(baseline, raw).median());
+                ForkMetrics.summarize(row, raw).median(),
+                ForkMetrics.summarize(baseline, raw).median());
     }
 
     /** A row that is much faster than the baseline shows that the baseline is not the floor. */
@@ -92,7 +92,7 @@ final class TailRules {
     }
 
     private static boolean isBaseline(final Run run, final Row row) {
-        return !run.transport(row.key()).map(TransportEntry::competes).orElse(true);
+        return !run.transport(row.key()).map(ManifestTransport::isRanked).orElse(true);
     }
 
     /** Returns whether two rows differ only in their transport and their variant. */

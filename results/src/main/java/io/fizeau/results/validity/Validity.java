@@ -48,12 +48,12 @@ public record Validity(List<Finding> findings) {
 
     /** Returns the texts of the findings that invalidate the row. */
     public List<String> reasons() {
-        return texts(Finding.Severity.INVALID);
+        return texts(FindingSeverity.INVALID);
     }
 
     /** Returns the texts of the warnings. */
     public List<String> warnings() {
-        return texts(Finding.Severity.WARNING);
+        return texts(FindingSeverity.WARNING);
     }
 
     /** Returns the distinct kinds of the findings. */
@@ -77,7 +77,7 @@ public record Validity(List<Finding> findings) {
                 .with("warnings", warnings());
     }
 
-    private List<String> texts(final Finding.Severity severity) {
+    private List<String> texts(final FindingSeverity severity) {
         return findings.stream()
                 .filter(finding -> finding.severity() == severity)
                 .map(Finding::text)

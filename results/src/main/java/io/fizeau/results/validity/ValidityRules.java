@@ -6,12 +6,13 @@ import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.run.TransportEntry;
+import io.fizeau.results.run.TckOutcome;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -38,15 +39,15 @@ final class ValidityRules {
             ValidityRules::jvms,
             ValidityRules::failedForks,
             ValidityRules::missingForks,
-            ValidityRules::content,
+            ValidityRules::emptyForks,
             Invariants::findings,
             ValidityRules::iterations,
             ValidityRules::losses,
             LinkRules::findings,
             OpenLoopRules::findings,
-            MachineRules::spinningThreads,
-            MachineRules::contention,
-            MachineRules::noise,
+            HostRules::spinningThreads,
+            HostRules::contention,
+            HostRules::noise,
             TailRules::findings,
             ValidityRules::slicing,
             ValidityRules::warmUp,
@@ -69,7 +70,7 @@ final class ValidityRules {
         if (row.key().transport().isEmpty() || !run.hasManifest()) {
             return Stream.empty();
         }
-        final Optional<TransportEntry.Kit> tck = run.transport(row.key()).map(TransportEntry::kit);
+        final Optional<TckOutcome> tck = run.transport(row.key()).map(ManifestTransport::tck);
         if (tck.isEmpty()) {
             return Stream.of(Finding.invalid(FindingKind.TRANSPORT_UNKNOWN));
         }
@@ -84,7 +85,7 @@ final class ValidityRules {
 
     /** Only a server that the run started itself reports {@code serverJvm}. */
     private static Stream<Finding> jvms(final Run run, final Row row) {
-        return row.okForks().stream()
+        return row.successfulForks().stream()
                 .filter(fork -> !fork.note("clientJvm").isEmpty()
                         && !fork.note("serverJvm").isEmpty())
                 .filter(fork -> !fork.note("clientJvm").equals(fork.note("serverJvm")))
@@ -121,11 +122,11 @@ final class ValidityRules {
         if (!run.hasManifest() || run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
-        final Manifest.Rounds rounds = run.manifest().rounds();
+        final RoundCounts rounds = run.manifest().rounds();
         if (!run.manifest().complete() && rounds.finished() < rounds.planned()) {
             return Stream.of(Finding.invalid(FindingKind.RUN_INCOMPLETE, rounds.finished(), rounds.planned()));
         }
-        if (!run.transport(row.key()).map(TransportEntry::competes).orElse(true)) {
+        if (!run.transport(row.key()).map(ManifestTransport::isRanked).orElse(true)) {
             return Stream.empty();
         }
         final Set<Integer> missing = run.rows().stream()
@@ -150,8 +151,9 @@ final class ValidityRules {
         return row.forks().stream().map(f -> f.entry().round()).collect(Collectors.toSet());
     }
 
-    private static Stream<Finding> content(final Run run, final Row row) {
-        final long empty = row.okForks().stream().filter(f -> !hasContent(f)).count();
+    private static Stream<Finding> emptyForks(final Run run, final Row row) {
+        final long empty =
+                row.successfulForks().stream().filter(f -> !hasSamples(f)).count();
         return empty == 0
                 ? Stream.empty()
                 : Stream.of(Finding.invalid(
@@ -159,7 +161,7 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> iterations(final Run run, final Row row) {
-        final List<Double> all = row.okForks().stream()
+        final List<Double> all = row.successfulForks().stream()
                 .flatMap(fork -> fork.primary().stream())
                 .flatMap(data -> data.iterations().stream())
                 .toList();
@@ -170,7 +172,7 @@ final class ValidityRules {
                 : Stream.of(Finding.warning(FindingKind.EMPTY_ITERATIONS, missing, all.size()));
     }
 
-    private static boolean hasContent(final ForkResult fork) {
+    private static boolean hasSamples(final ForkResult fork) {
         final ForkData data = fork.primary().orElse(new ForkData(List.of(), List.of()));
         return data.samples().isEmpty()
                 ? data.median() > 0
@@ -178,7 +180,7 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> losses(final Run run, final Row row) {
-        final long lost = Math.round(row.okForks().stream()
+        final long lost = Math.round(row.successfulForks().stream()
                 .mapToDouble(fork -> ForkMetrics.count(fork, ForkMetrics.LOST))
                 .sum());
         if (lost == 0) {
@@ -191,14 +193,17 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> slicing(final Run run, final Row row) {
-        final List<String> reasons = row.okForks().stream()
+        final List<String> reasons = row.successfulForks().stream()
                 .map(fork -> fork.note(Slices.UNSLICED_NOTE))
                 .filter(reason -> !reason.isEmpty())
                 .toList();
         return reasons.stream()
                 .limit(1)
                 .map(reason -> Finding.warning(
-                        FindingKind.NOT_SLICED, reasons.size(), row.okForks().size(), reason));
+                        FindingKind.NOT_SLICED,
+                        reasons.size(),
+                        row.successfulForks().size(),
+                        reason));
     }
 
     /** Skips SingleShotTime, which measures the approach to the steady state, and slices, in which the host's drift dominates. */
@@ -206,7 +211,7 @@ final class ValidityRules {
         if (row.mode().equals("ss")) {
             return Stream.empty();
         }
-        final double[] drifts = row.okForks().stream()
+        final double[] drifts = row.successfulForks().stream()
                 .filter(fork -> !Slices.isSliced(fork))
                 .flatMap(
                         f -> f
@@ -214,7 +219,7 @@ final class ValidityRules {
                                 .or(f::primary)
                                 .stream())
                 .filter(data -> data.iterations().size() >= STEADY_MIN_ITERATIONS)
-                .mapToDouble(ForkData::secondHalfOverFirst)
+                .mapToDouble(ForkData::driftRatio)
                 .filter(Double::isFinite)
                 .toArray();
         final long drifting = Arrays.stream(drifts)
@@ -231,6 +236,8 @@ final class ValidityRules {
         return unsettled == 0
                 ? Stream.empty()
                 : Stream.of(Finding.warning(
-                        FindingKind.WARM_UP_UNSETTLED, unsettled, row.okForks().size()));
+                        FindingKind.WARM_UP_UNSETTLED,
+                        unsettled,
+                        row.successfulForks().size()));
     }
 }

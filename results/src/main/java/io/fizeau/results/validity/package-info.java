@@ -1,4 +1,4 @@
-/** Whether a row may be believed, decided by rules in one place. */
+/** The rules that decide whether a row is valid, and their findings. */
 @NullMarked
 package io.fizeau.results.validity;
 

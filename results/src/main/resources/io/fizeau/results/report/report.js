@@ -149,17 +149,17 @@
     const own = [];
     chart.lines.forEach((line, n) => {
       const first = series.length;
-      const dash = line.theory ? [3, 4] : DASHES[line.style % DASHES.length];
+      const dash = line.model ? [3, 4] : DASHES[line.style % DASHES.length];
       const where = valid => at[n].map((mark, i) => mark && mark[4] === valid ? i : -1).filter(i => i >= 0);
       const stroke = () => paint(line.colour);
-      const hasPoints = chart.x.scale !== 'percentile' && !line.theory;
+      const hasPoints = chart.x.scale !== 'percentile' && !line.model;
       data.push(column(at[n], 1), column(at[n], 3), column(at[n], 2));
       series.push({
-        stroke, dash, width: line.theory ? 1.5 : 2,
+        stroke, dash, width: line.model ? 1.5 : 2,
         points: {show: hasPoints, size: 6, fill: stroke, filter: () => hasPoints ? where(1) : null},
       });
       for (let i = 0; i < 2; i++) series.push({stroke: 'transparent', width: 0, points: {show: false}});
-      if (!line.theory) bands.push({series: [first + 1, first + 2], fill: () => paint(line.colour, 0.16)});
+      if (!line.model) bands.push({series: [first + 1, first + 2], fill: () => paint(line.colour, 0.16)});
       if (where(0).length > 0) {
         data.push(column(at[n], 1));
         series.push({
@@ -231,8 +231,8 @@
       swatch.setAttribute('aria-hidden', 'true');
       const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
       path.setAttribute('d', 'M0 5H30');
-      path.setAttribute('stroke-width', line.theory ? 1.5 : 2.5);
-      path.setAttribute('stroke-dasharray', (line.theory ? [3, 4] : DASHES[line.style % DASHES.length]).join(' '));
+      path.setAttribute('stroke-width', line.model ? 1.5 : 2.5);
+      path.setAttribute('stroke-dasharray', (line.model ? [3, 4] : DASHES[line.style % DASHES.length]).join(' '));
       swatch.append(path);
       const name = document.createElement('span');
       name.textContent = line.name;

@@ -31,7 +31,7 @@ class AaFindingsTest {
     }
 
     @Test
-    void shouldPrintTheFindingsOnTheFirstScreen() {
+    void shouldPrintFindingsInSummary() {
         // With 1% of noise per fork, 24 rounds detect about 0.85%.
         assertThat(screen(run(1, 24, "")))
                 .containsPattern("False-positive rate: \\d of 4 tests")
@@ -50,7 +50,7 @@ class AaFindingsTest {
     }
 
     private static String screen(Path run) {
-        return RunResults.read(run).firstScreen().replaceAll("\\s+", " ");
+        return RunResults.read(run).summaryText().replaceAll("\\s+", " ");
     }
 
     private Path run(int sizes, int rounds, String against) {

@@ -7,23 +7,27 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Stands for the programs: it keeps what was called, and answers as a test says. */
+/** Records commands and returns the results that the test specifies. */
 final class FakeCommandRunner implements CommandRunner {
-    final List<String> called = new ArrayList<>();
-    private final Function<List<String>, Ended> answer;
+    final List<String> commands = new ArrayList<>();
+    private final Function<List<String>, CommandExit> handler;
 
-    FakeCommandRunner(final Function<List<String>, Ended> answer) {
-        this.answer = answer;
+    FakeCommandRunner(final Function<List<String>, CommandExit> handler) {
+        this.handler = handler;
     }
 
     @Override
-    public Ended run(
-            final List<String> command, final Path log, final Duration limit, final Consumer<String> progress) {
-        called.add(Path.of(command.get(0)).getFileName() + " " + String.join(" ", command.subList(1, command.size())));
-        return answer.apply(command);
+    public CommandExit run(
+            final List<String> command,
+            final Path log,
+            final Duration inactivityTimeout,
+            final Consumer<String> progress) {
+        commands.add(
+                Path.of(command.get(0)).getFileName() + " " + String.join(" ", command.subList(1, command.size())));
+        return handler.apply(command);
     }
 
-    /** The value of an option among the arguments. */
+    /** Returns the value of a command-line option. */
     static String option(final List<String> command, final String name) {
         return command.get(command.indexOf(name) + 1);
     }

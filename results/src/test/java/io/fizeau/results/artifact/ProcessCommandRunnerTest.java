@@ -2,8 +2,6 @@ package io.fizeau.results.artifact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.results.artifact.CommandRunner.Ended;
-import io.fizeau.results.artifact.CommandRunner.ProcessCommandRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,30 +17,30 @@ class ProcessCommandRunnerTest {
     private Path temp;
 
     @Test
-    void shouldTellStatusAndOutputAndKeepBothStreamsInTheLog() throws IOException {
+    void shouldReturnStatusAndOutputAndLogBothStreams() throws IOException {
         final List<String> progress = new CopyOnWriteArrayList<>();
         final Path log = temp.resolve("logs/a.log");
-        final Ended ended = new ProcessCommandRunner(temp)
+        final CommandExit exit = new ProcessCommandRunner(temp)
                 .run(sh("echo out; echo err >&2; pwd; exit 3"), log, Duration.ofMinutes(1), progress::add);
-        assertThat(ended.status()).isEqualTo(3);
-        assertThat(ended.output()).isEqualTo("out\n" + temp.toRealPath() + "\n");
+        assertThat(exit.status()).isEqualTo(3);
+        assertThat(exit.output()).isEqualTo("out\n" + temp.toRealPath() + "\n");
         assertThat(Files.readAllLines(log)).contains("out", "err");
         assertThat(progress).contains("out", "err");
     }
 
     @Test
-    void shouldEndWhatTakesTooLongAndWhatThatStarted() throws IOException {
+    void shouldKillProcessTreeOnTimeout() throws IOException {
         final Path pid = temp.resolve("pid");
-        final Ended ended = new ProcessCommandRunner(temp)
+        final CommandExit exit = new ProcessCommandRunner(temp)
                 .run(
                         sh("sleep 600 & echo $! > " + pid + "; wait"),
                         temp.resolve("a.log"),
-                        // Time enough for the shell to start what is to be ended.
+                        // Long enough for the shell to start its child.
                         Duration.ofSeconds(3),
                         line -> {});
-        assertThat(ended.status()).isEqualTo(Ended.OVERTIME);
+        assertThat(exit.status()).isEqualTo(CommandExit.TIMED_OUT);
         final long child = Long.parseLong(Files.readString(pid).strip());
-        // It was told to end; that it is gone is seen here, or a moment later.
+        // Termination is asynchronous.
         assertThat(ProcessHandle.of(child)
                         .map(process -> process.onExit()
                                 .orTimeout(30, TimeUnit.SECONDS)

@@ -77,7 +77,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldShowTheWorstFirstOnOneScreenWithinItsWidth() {
+    void shouldListWorstFirstAndFitOneScreen() {
         assertThat(execute("compare", pair(1.2))).isZero();
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
@@ -100,7 +100,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldTakeTheNewestRunWithALabel() {
+    void shouldResolveLabelToNewestRun() {
         session("20260101T000000Z-before", 1, 1);
         session("20260102T000000Z-before", 2, 1);
         session("20260103T000000Z-before-that", 3, 1);
@@ -118,13 +118,13 @@ class CompareCommandTest {
         assertThat(execute("compare", worse, "--fail-on-regression")).isEqualTo(1);
         assertThat(execute("compare", List.of(worse.get(1), worse.get(0)), "--fail-on-regression"))
                 .isZero();
-        // A threshold that takes it all in.
+        // A threshold larger than the regression.
         assertThat(execute("compare", worse, "--fail-on-regression", "--threshold", "100%"))
                 .isZero();
     }
 
     @Test
-    void shouldNotLetAGatePassThatNothingWasDecidedIn() {
+    void shouldNotPassGateWithoutAnyVerdict() {
         final List<Path> sessions = List.of(session("a", 1, 1), session("b", 2, 1));
         assertThat(execute("compare", sessions)).isZero();
         assertThat(out.toString()).contains("session-confounded", "allows no verdict");
@@ -133,7 +133,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldNotLetAGatePassThatLacksARow() {
+    void shouldNotPassGateWithMissingRow() {
         final List<Path> few = new RunGenerator(7).rows(1).buckets(20).writePair(temp.resolve("few"));
         final List<Path> many = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("many"));
         final List<Path> lost = List.of(many.get(0), few.get(1));
@@ -145,9 +145,9 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldNotLetAGatePassWhereALineGotNoVerdict() throws IOException {
+    void shouldNotPassGateIfOneComparisonHasNoVerdict() throws IOException {
         final List<Path> pair = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("pair"));
-        // The second row allocates nothing that was counted in seven of its ten forks.
+        // The second row lacks the allocation metric in seven of its ten forks.
         for (int fork = 1; fork < 14; fork += 2) {
             final Path file = pair.get(1).resolve(String.format(Locale.ROOT, "jmh/%03d.json", fork));
             Files.writeString(file, Files.readString(file).replace("client:alloc.norm", "other:alloc.norm"));
@@ -160,7 +160,7 @@ class CompareCommandTest {
                 .hasLineCount(2);
     }
 
-    /** Twelve rounds of one row, with the histograms that the forks have in turn. */
+    /** Writes twelve rounds of one row. The forks cycle through the histograms. */
     private Path interleaved(final String side, final String... histograms) {
         final RunFolderBuilder run =
                 new RunFolderBuilder(temp.resolve(side)).transport("tcp-nio", "spinning", "reliable");
@@ -200,8 +200,9 @@ class CompareCommandTest {
         assertThat(err.toString()).contains("PASSED", "1 without a verdict", "p99: the percentile is uncertain");
     }
 
-    /** A JMH file of six forks, as a JMH before 1.36 wrote it. */
-    private Path old(final String name, final String mode, final double ns, final String secondary) throws IOException {
+    /** Writes a six-fork result file in the format of JMH before 1.36. */
+    private Path legacyJmhFile(final String name, final String mode, final double ns, final String secondary)
+            throws IOException {
         final StringBuilder forks = new StringBuilder();
         for (int fork = 0; fork < 6; fork++) {
             forks.append(fork == 0 ? "[" : ", [").append(ns + fork / 100.0).append(']');
@@ -229,10 +230,10 @@ class CompareCommandTest {
         final String bytes = "\"\u00b7gc.alloc.rate.norm\": {\"score\": 1, \"scoreUnit\": \"B/op\", \"rawData\":"
                 + " [[%1$s], [%1$s], [%1$s], [%1$s], [%1$s], [%1$s]]}";
         assertThat(gate(
-                        old("a", "avgt", 100, String.format(bytes, "48.01")),
-                        old("b", "avgt", 100.1, String.format(bytes, "48.02")),
-                        old("c", "avgt", 100.2, String.format(bytes, "96.01")),
-                        old("d", "avgt", 100.3, String.format(bytes, "96.02"))))
+                        legacyJmhFile("a", "avgt", 100, String.format(bytes, "48.01")),
+                        legacyJmhFile("b", "avgt", 100.1, String.format(bytes, "48.02")),
+                        legacyJmhFile("c", "avgt", 100.2, String.format(bytes, "96.01")),
+                        legacyJmhFile("d", "avgt", 100.3, String.format(bytes, "96.02"))))
                 .isEqualTo(1);
         assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.00 .*worse");
     }
@@ -240,16 +241,16 @@ class CompareCommandTest {
     @Test
     void shouldFailAGateOnSamplesWithoutAHistogramByTheirMean() throws IOException {
         assertThat(gate(
-                        old("a", "sample", 100, ""),
-                        old("b", "sample", 101, ""),
-                        old("c", "sample", 300, ""),
-                        old("d", "sample", 303, "")))
+                        legacyJmhFile("a", "sample", 100, ""),
+                        legacyJmhFile("b", "sample", 101, ""),
+                        legacyJmhFile("c", "sample", 300, ""),
+                        legacyJmhFile("d", "sample", 303, "")))
                 .isEqualTo(1);
         assertThat(out.toString()).containsPattern("mean +101 ns +302 ns +3.00 .*worse");
     }
 
     @Test
-    void shouldNameARowWithoutAnyNumberAndFailTheGate() throws IOException {
+    void shouldReportRowWithoutValuesAndFailGate() throws IOException {
         final List<Path> pair = new RunGenerator(7).rows(2).buckets(20).writePair(temp.resolve("pair"));
         for (final Path side : pair) {
             for (int fork = 1; fork < 20; fork += 2) {
@@ -269,9 +270,9 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldTakeSeveralSessionsASideAndNameOneThatIsBroken() throws IOException {
+    void shouldCompareSeveralSessionsAndReportUnreadableOne() throws IOException {
         final List<Path> first = List.of(session("a", 1, 1), session("b", 2, 2));
-        final Path half = Files.writeString(temp.resolve("half.json"), "[{\"benchmark\": ");
+        final Path truncated = Files.writeString(temp.resolve("half.json"), "[{\"benchmark\": ");
         final String[] more = {
             "--more-base", session("c", 3, 1.01).toString(),
             "--more-candidate", session("d", 4, 2.02).toString(),
@@ -280,10 +281,10 @@ class CompareCommandTest {
         assertThat(execute("compare", first, more)).isZero();
         assertThat(out.toString()).contains("2 and 2 sessions, the session is the sample");
         final List<String> withBroken = new ArrayList<>(List.of(more));
-        withBroken.addAll(List.of("--more-base", half.toString()));
+        withBroken.addAll(List.of("--more-base", truncated.toString()));
         assertThat(execute("compare", first, withBroken.toArray(String[]::new))).isEqualTo(2);
         assertThat(err.toString())
-                .isEqualTo("fizeau: " + half + ": is half a file: it ends inside the JSON, at line 1\n");
+                .isEqualTo("fizeau: " + truncated + ": is half a file: it ends inside the JSON, at line 1\n");
         assertThat(out.toString()).contains("2 and 2 sessions, the session is the sample");
     }
 
@@ -300,7 +301,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldNameAForkWhoseFileIsHalfAndCompareTheOthers() throws IOException {
+    void shouldReportTruncatedForkFileAndCompareTheRest() throws IOException {
         final List<Path> pair = pair(1);
         final Path fork = pair.get(1).resolve("jmh/000.json");
         Files.writeString(fork, Files.readString(fork).substring(0, 500));
@@ -328,7 +329,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldWriteJsonWithNullWhereThereIsNoNumber() throws IOException {
+    void shouldWriteNullForMissingValuesInJson() throws IOException {
         execute("compare", List.of(session("a", 1, 1), session("b", 2, 1)), "--format", "json");
         final JsonNode root = new ObjectMapper().readTree(out.toString());
         assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/2");
@@ -347,7 +348,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldTakeAThresholdAsAShareAndNothingElse() {
+    void shouldAcceptOnlyPositiveFractionAsThreshold() {
         final List<Path> pair = pair(1);
         assertThat(execute("compare", pair, "--threshold", "0.5")).isZero();
         assertThat(execute("compare", pair, "--threshold", "much")).isEqualTo(2);

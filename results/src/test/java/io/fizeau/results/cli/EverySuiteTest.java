@@ -10,17 +10,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.SuiteRunBuilder;
-import io.fizeau.results.cli.RunCommands.Outcome;
-import io.fizeau.results.compare.Gate;
-import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Grid;
+import io.fizeau.results.cli.RunCommands.CliOutcome;
+import io.fizeau.results.compare.GateOutcome;
+import io.fizeau.results.document.DocumentTable;
+import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Aggregation;
-import io.fizeau.results.suite.Direction;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.Plan;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuitePlan;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.results.table.RunTable;
 import java.io.IOException;
@@ -39,9 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every suite gets from its descriptor. A new suite is covered without a change to this test. */
+/** Tests the behaviour that every suite derives from its descriptor. New suites are covered automatically. */
 class EverySuiteTest {
-    private static final Suite PLUG_IN = Suite.builder("locks", "LockBenchmark.contended", "Locks", Plan.STANDARD)
+    private static final Suite PLUG_IN = Suite.builder("locks", "LockBenchmark.contended", "Locks", SuitePlan.STANDARD)
             .compares("lock")
             .primary(Metric.higherIsBetter("lock:fairness", "fairness", "points"))
             .build();
@@ -66,7 +66,7 @@ class EverySuiteTest {
     void shouldFailTheGateIfAVariantIsTenTimesWorse(Suite suite, Metric metric) {
         Path run = variants(suite, tenTimesWorse(metric));
 
-        Outcome outcome = execute("show", run, "--fail-on-regression");
+        CliOutcome outcome = execute("show", run, "--fail-on-regression");
 
         assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
         assertThat(outcome.errors())
@@ -80,7 +80,7 @@ class EverySuiteTest {
                         + " compared with old [^:]*: new is worse \\([^,]*, |Worse: new in "
                         + Pattern.quote(metric.label()) + " \\()(9\\.\\d+|10\\.\\d) times");
         assertThat(outcome.out()).containsPattern("(?m)^new .*worse$");
-        assertThat(RunResults.read(run).gate().outcome()).isEqualTo(Gate.Outcome.REGRESSED);
+        assertThat(RunResults.read(run).gate().outcome()).isEqualTo(GateOutcome.REGRESSED);
         assertThat(execute("show", run, "--fail-on-regression", "--baseline=new")
                         .status())
                 .isZero();
@@ -89,7 +89,7 @@ class EverySuiteTest {
     @ParameterizedTest
     @MethodSource("primaryMetrics")
     void shouldFailTheGateIfARunIsTenTimesWorse(Suite suite, Metric metric) {
-        Outcome outcome = execute(
+        CliOutcome outcome = execute(
                 "compare",
                 run("base0", suite).row(suite, Map.of(), 1).write(),
                 run("candidate0", suite)
@@ -117,7 +117,7 @@ class EverySuiteTest {
                 .row(suite, Map.of(suite.comparedParameter(), "b"), tenTimesWorse(metric));
         run.folder().bare("b", "a");
 
-        Outcome outcome = execute("show", run.write(), "--fail-on-regression");
+        CliOutcome outcome = execute("show", run.write(), "--fail-on-regression");
 
         assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
         assertThat(summary(outcome))
@@ -130,7 +130,7 @@ class EverySuiteTest {
     void shouldPassTheGateAndWriteTidyRecordsIfNothingChanged(Suite suite) throws IOException {
         Path run = variants(suite, metric -> 1);
 
-        Outcome outcome = execute("show", run, "--fail-on-regression", "--format=json");
+        CliOutcome outcome = execute("show", run, "--fail-on-regression", "--format=json");
 
         assertThat(outcome.status()).isZero();
         List<String> header = List.of(execute("show", run, "--format=csv")
@@ -162,7 +162,7 @@ class EverySuiteTest {
 
     @Test
     void shouldRejectASuiteWithoutAPrimaryMetricThatCanGetAVerdict() {
-        Suite.Builder suite = Suite.builder("future", "FutureBenchmark", "Future", Plan.STANDARD);
+        Suite.SuiteBuilder suite = Suite.builder("future", "FutureBenchmark", "Future", SuitePlan.STANDARD);
 
         assertThatThrownBy(suite::build).hasMessage("suite future declares no primary metric");
         assertThatThrownBy(suite.primary(Metric.descriptive("count", "#"))::build)
@@ -197,14 +197,14 @@ class EverySuiteTest {
         }
     }
 
-    /** Checks the first screen and the full tables as a reader would, and returns the number of ratios. */
+    /** Checks the printed ratios in the summary and the full tables, and returns their number. */
     private static int checkRatios(Path run) {
         RunTable table = RunTable.of(RunReader.read(run));
         int checked = 0;
         for (boolean isShort : List.of(true, false)) {
-            for (Document.Table each : table.document(isShort).tables()) {
+            for (DocumentTable each : table.document(isShort).tables()) {
                 List<String> headings =
-                        each.grid().columns().stream().map(Grid.Column::heading).toList();
+                        each.grid().columns().stream().map(GridColumn::heading).toList();
                 if (headings.contains("ratio") && !headings.contains("candidate")) {
                     checked += checkRatios(table, headings, each.grid().lines());
                 }
@@ -261,7 +261,7 @@ class EverySuiteTest {
     }
 
     private static ToDoubleFunction<Metric> tenTimesWorse(Metric worse) {
-        return metric -> !metric.equals(worse) ? 1 : metric.better() == Direction.LESS ? 10 : 0.1;
+        return metric -> !metric.equals(worse) ? 1 : metric.better() == MetricDirection.LOWER ? 10 : 0.1;
     }
 
     private Path variants(Suite suite, ToDoubleFunction<Metric> factor) {
@@ -282,7 +282,7 @@ class EverySuiteTest {
     }
 
     /** Returns the text before the first table, on one line. */
-    private static String summary(Outcome outcome) {
+    private static String summary(CliOutcome outcome) {
         return outcome.out().substring(0, outcome.out().indexOf("\n\n")).replaceAll("\\s+", " ");
     }
 }

@@ -23,14 +23,14 @@ class ExportCommandTest {
     private StringWriter err = new StringWriter();
 
     @Test
-    void shouldGatherAllRunsAndAnswerAboutThem() throws IOException {
+    void shouldExportAllRunsAndQueryThem() throws IOException {
         run("a", 8_000);
         run("b", 9_000);
         Files.createDirectory(runs().resolve("empty"));
 
         assertThat(export()).isZero();
         assertThat(out.toString()).isEqualTo(store() + ": 2 runs read" + System.lineSeparator());
-        assertThat(complaints())
+        assertThat(errorLines())
                 .singleElement(as(STRING))
                 .startsWith("fizeau: " + runs().resolve("empty") + ": is no run folder");
         assertThat(export()).isZero();
@@ -41,8 +41,8 @@ class ExportCommandTest {
         assertThat(out.toString()).contains("9000", "(1 line)");
     }
 
-    /** What was said apart from how far it is, which a busy host says too. */
-    private List<String> complaints() {
+    /** Returns the error output without progress lines, which appear on a busy host. */
+    private List<String> errorLines() {
         return err.toString()
                 .lines()
                 .filter(line -> !line.matches("fizeau: \\d+ of \\d+ runs"))
@@ -50,7 +50,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void shouldEndWithStatusTwoWhereTheTablesLackARun() throws IOException {
+    void shouldExitWithTwoIfRunIsUnreadable() throws IOException {
         run("a", 8_000);
         final Path broken = run("b", 9_000).resolve("manifest.json");
         Files.writeString(broken, "{\"schema\": ");
@@ -66,21 +66,22 @@ class ExportCommandTest {
     }
 
     @Test
-    void shouldNameEachBrokenRunHoweverManyThereAre() throws IOException {
+    void shouldReportEveryUnreadableRun() throws IOException {
         run("a", 8_000);
         for (int i = 0; i < 12; i++) {
             Files.writeString(run("broken" + i, 9_000).resolve("manifest.json"), "{\"schema\": ");
         }
         assertThat(export()).isEqualTo(2);
-        assertThat(complaints()).hasSize(12).allMatch(line -> line.contains("is half a file"));
+        assertThat(errorLines()).hasSize(12).allMatch(line -> line.contains("is half a file"));
     }
 
     @Test
-    void shouldSayInOneLineThatThereIsNothingToExport() throws IOException {
+    void shouldReportNothingToExportInOneLine() throws IOException {
         Files.createDirectories(runs().resolve("empty"));
         assertThat(export()).isEqualTo(2);
         assertThat(err.toString())
-                .endsWith(store() + ": nothing written, for none of 1 could be read" + System.lineSeparator());
+                .endsWith(store() + ": nothing was written, because none of 1 runs could be read"
+                        + System.lineSeparator());
         assertThat(execute("export", "none", "--runs", temp.toString(), "--out", store()))
                 .isEqualTo(2);
         assertThat(err.toString()).startsWith("fizeau: none: there is no such run folder or file");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code export --format zip}, and what the other commands do with packed runs. */
+/** Tests {@code export --format zip}, and how the other commands handle packed runs. */
 class ExportZipTest {
     private static final String BASE = "20260101T000000Z-base";
     private static final String CANDIDATE = "20260102T000000Z-mine";
@@ -28,7 +28,7 @@ class ExportZipTest {
     private Path runs;
 
     @TempDir
-    private Path aside;
+    private Path scratch;
 
     private final StringWriter err = new StringWriter();
 
@@ -39,14 +39,14 @@ class ExportZipTest {
     }
 
     @Test
-    void shouldLetEveryCommandAnswerAsForTheFolder() throws IOException {
-        final String before = answers();
+    void shouldProduceSameOutputAsForRunFolder() throws IOException {
+        final String before = allOutputs();
         assertThat(before).contains("tcp-nio", "9.00 us", "histograms/001-service.hlog");
 
         pack(BASE);
         pack(CANDIDATE);
 
-        assertThat(answers()).isEqualTo(before);
+        assertThat(allOutputs()).isEqualTo(before);
     }
 
     @Test
@@ -61,7 +61,7 @@ class ExportZipTest {
     }
 
     @Test
-    void shouldWriteThePageBesideThePackedRun() throws IOException {
+    void shouldWriteReportNextToPackedRun() throws IOException {
         pack(CANDIDATE);
         final Path page = runs.resolve(CANDIDATE + "-report.html");
         assertThat(execute(2, "show", "--html", "--runs", runs.toString())).contains(page.toString());
@@ -69,15 +69,15 @@ class ExportZipTest {
     }
 
     @Test
-    void shouldCountARunOnceThatIsThereInBothForms() throws IOException {
-        final Path copy = aside.resolve("copy.zip");
+    void shouldCountRunOnceIfPackedAndUnpacked() throws IOException {
+        final Path copy = scratch.resolve("copy.zip");
         execute(0, "export", "--format=zip", "--runs", runs.toString(), BASE, "--out", copy.toString());
         execute(2, "compare", runs.resolve(BASE).toString(), copy.toString());
         assertThat(err.toString()).contains("is the same run as");
 
         execute(0, "export", "--format=zip", "--runs", runs.toString(), BASE);
         err.getBuffer().setLength(0);
-        final String tables = aside.resolve("tables").toString();
+        final String tables = scratch.resolve("tables").toString();
         assertThat(execute(0, "export", "--runs", runs.toString(), "--format", "csv", "--out", tables))
                 .contains("2 runs read");
         assertThat(execute(0, "export", runs.resolve(BASE).toString(), copy.toString(), "--out", tables + "2"))
@@ -86,9 +86,9 @@ class ExportZipTest {
     }
 
     @Test
-    void shouldLeaveOutWhatCanBeMadeAgainAndGiveEqualFilesForEqualRuns() throws IOException {
-        final Path first = aside.resolve("a/run.zip");
-        final Path second = aside.resolve("b/run.zip");
+    void shouldExcludeDerivedFilesAndPackReproducibly() throws IOException {
+        final Path first = scratch.resolve("a/run.zip");
+        final Path second = scratch.resolve("b/run.zip");
         Files.createDirectories(first.getParent());
         Files.createDirectories(second.getParent());
         execute(0, "export", "--format=zip", runs.resolve(BASE).toString(), "--out", first.toString());
@@ -99,11 +99,11 @@ class ExportZipTest {
     }
 
     @Test
-    void shouldNotReplaceAFileOrPackWhatIsOneFile() throws IOException {
-        final Path there = Files.writeString(aside.resolve("there.zip"), "mine");
-        execute(2, "export", "--format=zip", runs.resolve(BASE).toString(), "--out", there.toString());
+    void shouldNotOverwriteFileOrPackSingleFile() throws IOException {
+        final Path existing = Files.writeString(scratch.resolve("there.zip"), "mine");
+        execute(2, "export", "--format=zip", runs.resolve(BASE).toString(), "--out", existing.toString());
         assertThat(err.toString()).contains("there.zip: already exists; remove it, or name another file with --out");
-        assertThat(there).hasContent("mine");
+        assertThat(existing).hasContent("mine");
 
         execute(
                 2,
@@ -111,7 +111,7 @@ class ExportZipTest {
                 "--format=zip",
                 runs.resolve(BASE).toString(),
                 "--out",
-                aside.resolve("run").toString());
+                scratch.resolve("run").toString());
         assertThat(err.toString()).contains("must end in .zip");
 
         execute(
@@ -120,12 +120,12 @@ class ExportZipTest {
                 "--format=zip",
                 runs.resolve(BASE).resolve("jmh/000.json").toString());
         assertThat(err.toString()).contains("is a single file");
-        assertThat(aside.toFile().list()).containsExactly("there.zip");
+        assertThat(scratch.toFile().list()).containsExactly("there.zip");
     }
 
     @Test
-    void shouldReadAFolderThatAnotherProgramPackedWithoutItsName() throws IOException {
-        final Path file = aside.resolve("bare.zip");
+    void shouldReadZipWithoutTopLevelDirectory() throws IOException {
+        final Path file = scratch.resolve("bare.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             for (final String name : List.of("manifest.json", "jmh/000.json")) {
                 zip.putNextEntry(new ZipEntry(name));
@@ -136,28 +136,29 @@ class ExportZipTest {
     }
 
     @Test
-    void shouldSayInOneLineThatAPackedRunIsDamaged() throws IOException {
-        final Path whole = aside.resolve("whole.zip");
-        execute(0, "export", "--format=zip", runs.resolve(BASE).toString(), "--out", whole.toString());
-        final byte[] bytes = Files.readAllBytes(whole);
+    void shouldReportCorruptZipInOneLine() throws IOException {
+        final Path intact = scratch.resolve("whole.zip");
+        execute(0, "export", "--format=zip", runs.resolve(BASE).toString(), "--out", intact.toString());
+        final byte[] bytes = Files.readAllBytes(intact);
         // The local header of the first file is 30 bytes and its name; its content follows.
         for (int at = 100; at < 110; at++) {
             bytes[at] ^= 0x10;
         }
-        assertRefused("changed.zip", bytes, "is a corrupt or unsupported ZIP file");
-        assertRefused("half.zip", Arrays.copyOf(bytes, bytes.length / 2), "is a corrupt or unsupported ZIP file");
-        assertRefused("text.zip", "text".getBytes(StandardCharsets.UTF_8), "is a corrupt or unsupported ZIP file");
-        assertRefused("run.jar", bytes, "is neither JSON nor a file named *.zip");
-        assertRefused("outside.zip", zip("../readme.txt", 1), "ignored ../readme.txt (outside the run)");
-        assertRefused("bomb.zip", zip("bomb/manifest.json", 100 << 20), "more than 300 times its size");
-        assertRefused("other.zip", zip("other/readme.txt", 1), "other: is no run folder");
+        assertRejected("changed.zip", bytes, "is a corrupt or unsupported ZIP file");
+        assertRejected("half.zip", Arrays.copyOf(bytes, bytes.length / 2), "is a corrupt or unsupported ZIP file");
+        assertRejected("text.zip", "text".getBytes(StandardCharsets.UTF_8), "is a corrupt or unsupported ZIP file");
+        assertRejected("run.jar", bytes, "is neither JSON nor a file named *.zip");
+        assertRejected("outside.zip", zip("../readme.txt", 1), "ignored ../readme.txt (outside the run)");
+        assertRejected("bomb.zip", zip("bomb/manifest.json", 100 << 20), "more than 300 times its size");
+        assertRejected("other.zip", zip("other/readme.txt", 1), "other: is no run folder");
     }
 
-    private void assertRefused(final String name, final byte[] content, final String why) throws IOException {
+    private void assertRejected(final String name, final byte[] content, final String expectedMessage)
+            throws IOException {
         err.getBuffer().setLength(0);
-        execute(2, "show", Files.write(aside.resolve(name), content).toString());
+        execute(2, "show", Files.write(scratch.resolve(name), content).toString());
         assertThat(err.toString())
-                .contains(name.replace(".zip", ""), why)
+                .contains(name.replace(".zip", ""), expectedMessage)
                 .doesNotContain("Exception")
                 .hasLineCount(1);
     }
@@ -171,14 +172,14 @@ class ExportZipTest {
         return bytes.toByteArray();
     }
 
-    /** What each command prints of both runs, and the pages and tables that it writes. */
-    private String answers() throws IOException {
+    /** Returns the output of every command for both runs, including the written reports and tables. */
+    private String allOutputs() throws IOException {
         err.getBuffer().setLength(0);
         final String base = runs.resolve(BASE).toString();
         final String candidate = runs.resolve(CANDIDATE).toString();
-        final Path page = aside.resolve("page.html");
-        final Path tables = aside.resolve("tables");
-        final StringBuilder answers = new StringBuilder()
+        final Path page = scratch.resolve("page.html");
+        final Path tables = scratch.resolve("tables");
+        final StringBuilder outputs = new StringBuilder()
                 .append(execute(0, "show", candidate))
                 .append(execute(0, "compare", base, candidate))
                 .append(execute(0, "history", "--runs", runs.toString()))
@@ -189,12 +190,12 @@ class ExportZipTest {
                 .append(Files.readString(page))
                 .append(execute(0, "export", "--runs", runs.toString(), "--format", "csv", "--out", tables.toString()));
         for (final String table : List.of("runs", "rows", "forks", "percentiles")) {
-            answers.append(Files.readString(tables.resolve(table + ".csv")));
+            outputs.append(Files.readString(tables.resolve(table + ".csv")));
         }
-        return answers.append(err).toString();
+        return outputs.append(err).toString();
     }
 
-    /** Two forks with a histogram log each; the second log is cut short. */
+    /** Writes a run with two closed-loop forks that have a histogram log. The second log is truncated. */
     private void run(final String name, final String startedAt, final double p50Ns) throws IOException {
         final RunFolderBuilder builder =
                 new RunFolderBuilder(runs.resolve(name)).transport("tcp-nio", "spinning", "reliable");
@@ -208,8 +209,8 @@ class ExportZipTest {
             final Path log = HistogramLogFixture.write(
                     folder, fork, "service", RunFolderBuilder.CLOSED, new long[] {(long) p50Ns, (long) p50Ns + 100});
             if (fork == 1) {
-                final byte[] whole = Files.readAllBytes(log);
-                Files.write(log, Arrays.copyOf(whole, whole.length - 5));
+                final byte[] intact = Files.readAllBytes(log);
+                Files.write(log, Arrays.copyOf(intact, intact.length - 5));
             }
         }
     }
@@ -219,7 +220,7 @@ class ExportZipTest {
         final Path folder = runs.resolve(name);
         assertThat(execute(0, "export", "--format=zip", folder.toString()))
                 .startsWith("packed    " + folder + ".zip (");
-        Files.move(folder, aside.resolve(name));
+        Files.move(folder, scratch.resolve(name));
     }
 
     private String execute(final int status, final String... arguments) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JMH files of other projects, in forms that their tools and older JMHs write. */
+/** Tests JMH result files of other projects, including the formats of other tools and older JMH versions. */
 class ForeignJmhFilesTest {
     private static final String FORKS = "\"rawData\": [[1.0], [1.1]]";
 
@@ -76,7 +76,7 @@ class ForeignJmhFilesTest {
     }
 
     @Test
-    void shouldShowAsMuchOfAPackageAsTellsClassesApart() throws IOException {
+    void shouldShowShortestDistinguishingPackageSuffix() throws IOException {
         final Path file = file(
                 "packages.json",
                 entry("a.p.B.one", "", FORKS),
@@ -103,7 +103,7 @@ class ForeignJmhFilesTest {
                 "'vmName': 'HotSpot' | 'vmName': 'OpenJ9' | jmh.vm=HotSpot | jmh.vm=OpenJ9",
                 "'jvmArgs': ['-Da=1', '-XX:+UseZGC'] | 'jvmArgs': ['-XX:+UseG1GC'] | jmh.jvmArgs=-XX:+UseZGC | jmh.jvmArgs=-XX:+UseG1GC"
             })
-    void shouldNotPoolWhatRanOnDifferentJvms(final String example) throws IOException {
+    void shouldNotPoolForksOfDifferentJvms(final String example) throws IOException {
         final String[] parts = example.replace('\'', '"').split(" \\| ", -1);
         execute(
                 "show",
@@ -132,7 +132,7 @@ class ForeignJmhFilesTest {
     }
 
     @Test
-    void shouldNotAskASingleShotToBeSteady() throws IOException {
+    void shouldNotRequireSteadyStateOfSingleShotMode() throws IOException {
         final String falling = "\"rawData\": [[900, 500, 300, 200, 150, 120, 110, 100]]";
         execute("show", file("shots.json", entry("p.B.one", "\"mode\": \"ss\",", falling)));
         assertThat(out.toString()).containsPattern("B\\.one .* 1  yes\n");
@@ -168,7 +168,7 @@ class ForeignJmhFilesTest {
     }
 
     @Test
-    void shouldTellFilesOfOneNameApart() throws IOException {
+    void shouldDistinguishFilesWithSameName() throws IOException {
         Files.createDirectories(temp.resolve("main"));
         Files.createDirectories(temp.resolve("fix"));
         final Path base = file("main/jmh-result.json", entry("p.B.one", "", FORKS));

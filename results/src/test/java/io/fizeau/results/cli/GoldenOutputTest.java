@@ -2,7 +2,7 @@ package io.fizeau.results.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.results.cli.RunCommands.Outcome;
+import io.fizeau.results.cli.RunCommands.CliOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class GoldenOutputTest {
             choose       | choose reference/quick reference/kinds reference/sweep --rate=10k --size=32 --slo=p99=5ms --needs=ordered
             """)
     void shouldPrintTheReviewedOutput(final String name, final String command) throws IOException {
-        final Outcome outcome = RunCommands.execute((Object[]) command.split(" ", -1));
+        final CliOutcome outcome = RunCommands.execute((Object[]) command.split(" ", -1));
         final StringBuilder printed = new StringBuilder("$ fizeau " + command + '\n' + outcome.out());
         outcome.errors().forEach(line -> printed.append("stderr: ").append(line).append('\n'));
         printed.append("exit status ").append(outcome.status()).append('\n');

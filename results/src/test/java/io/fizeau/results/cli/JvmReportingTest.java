@@ -23,7 +23,7 @@ class JvmReportingTest {
             run.useVariant("v" + collector, "-XX:+Use" + collector + "GC");
             double count = collector.equals("Z") ? 3 : 1;
             for (int round = 0; round < 2; round++) {
-                run.figures(
+                run.customMetrics(
                         round,
                         "ThroughputBenchmark.oneWay",
                         Map.of("transport", "tcp-nio", "messageBytes", "32"),

@@ -29,7 +29,7 @@ class ReportOptionsTest {
     }
 
     @Test
-    void shouldWriteThePageOfTheLatestRunIntoItsFolder() {
+    void shouldWriteReportOfLatestRunIntoItsFolder() {
         run("20260101T000000Z-old", "2026-01-01T00:00:00Z");
         final Path run = run("20260102T000000Z-new", "2026-01-02T00:00:00Z");
 
@@ -54,7 +54,7 @@ class ReportOptionsTest {
     }
 
     @Test
-    void shouldWriteOnlyThePictureForAnIssueOrASlide() {
+    void shouldWriteOnlyChartWithSvgOption() {
         final Path run = run("20260101T000000Z-old", "2026-01-01T00:00:00Z");
 
         assertThat(execute("show", run.toString(), "--svg")).isZero();
@@ -64,7 +64,7 @@ class ReportOptionsTest {
     }
 
     @Test
-    void shouldWriteThePageWhereALinkLeads() throws IOException {
+    void shouldFollowSymlinkGivenAsOutput() throws IOException {
         final Path run = run("20260101T000000Z-old", "2026-01-01T00:00:00Z");
         final Path file = Files.writeString(temp.resolve("page.html"), "old");
         final Path link = Files.createSymbolicLink(temp.resolve("link.html"), file);
@@ -89,7 +89,7 @@ class ReportOptionsTest {
     }
 
     @Test
-    void shouldWriteThePageAndNameALogThatIsCutShort() throws IOException {
+    void shouldWriteReportAndReportTruncatedLog() throws IOException {
         final Path run = run("20260101T000000Z-old", "2026-01-01T00:00:00Z");
         final Path log = HistogramLogFixture.write(run, 0, "service", RunFolderBuilder.CLOSED, new long[] {1, 2, 3});
         final byte[] whole = Files.readAllBytes(log);
@@ -103,23 +103,23 @@ class ReportOptionsTest {
     }
 
     @Test
-    void shouldSayInOneLineWhatCannotBeUsed() throws IOException {
-        final Path half = Files.writeString(temp.resolve("half.json"), "[{");
-        assertBad(half + ": is half a file: it ends inside the JSON, at line 1", half.toString());
+    void shouldReportBadInputInOneLine() throws IOException {
+        final Path truncated = Files.writeString(temp.resolve("half.json"), "[{");
+        assertBadInput(truncated + ": is half a file: it ends inside the JSON, at line 1", truncated.toString());
         final Path empty = Files.createDirectory(temp.resolve("empty"));
-        assertBad(empty + ": is no run folder: it holds neither manifest.json nor jmh/*.json", empty.toString());
+        assertBadInput(empty + ": is no run folder: it holds neither manifest.json nor jmh/*.json", empty.toString());
         final Path none = new RunFolderBuilder(temp.resolve("none")).write();
-        assertBad(none.resolve("manifest.json") + ": names no forks: nothing was measured", none.toString());
+        assertBadInput(none.resolve("manifest.json") + ": names no forks: nothing was measured", none.toString());
         final Path run = run("20260101T000000Z-old", "2026-01-01T00:00:00Z");
         final Path nowhere = temp.resolve("no/such/folder.html");
-        assertBad(
+        assertBadInput(
                 nowhere + ": cannot be written (NoSuchFileException); --out names another file",
                 run.toString(),
                 "--out",
                 nowhere.toString());
     }
 
-    private void assertBad(final String line, final String... arguments) {
+    private void assertBadInput(final String line, final String... arguments) {
         setUp();
         final String[] all = new String[arguments.length + 2];
         all[0] = "show";

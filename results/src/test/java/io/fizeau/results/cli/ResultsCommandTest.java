@@ -51,20 +51,23 @@ class ResultsCommandTest {
         Files.createDirectory(temp.resolve("20250101T000000Z-old"));
         Files.createDirectory(temp.resolve("20260101T000000Z-new"));
         Files.createDirectory(temp.resolve("zzz"));
-        assertThat(RunChoice.resolve(temp, "latest")).isEqualTo(temp.resolve("20260101T000000Z-new"));
+        assertThat(RunResolver.resolve(temp, "latest")).isEqualTo(temp.resolve("20260101T000000Z-new"));
     }
 
     @Test
-    void shouldSayInOneLineWhatCannotBeUsed() throws IOException {
-        assertBad(
+    void shouldReportBadInputInOneLine() throws IOException {
+        assertBadInput(
                 "fizeau: " + temp.resolve("none") + ": there is no such run folder or file",
                 "show",
                 temp.resolve("none").toString());
-        assertBad("fizeau: " + temp + ": holds no run", "show", "--runs", temp.toString());
-        final Path half = Files.writeString(temp.resolve("half.json"), "[{");
-        assertBad("fizeau: " + half + ": is half a file: it ends inside the JSON, at line 1", "show", half.toString());
-        assertBad("fizeau: Unknown option '--colour'. See 'fizeau show --help'.", "show", "--colour");
-        assertBad(
+        assertBadInput("fizeau: " + temp + ": holds no run", "show", "--runs", temp.toString());
+        final Path truncated = Files.writeString(temp.resolve("half.json"), "[{");
+        assertBadInput(
+                "fizeau: " + truncated + ": is half a file: it ends inside the JSON, at line 1",
+                "show",
+                truncated.toString());
+        assertBadInput("fizeau: Unknown option '--colour'. See 'fizeau show --help'.", "show", "--colour");
+        assertBadInput(
                 "fizeau: Invalid value for option '--format': expected one of [TEXT, CSV, JSON, MARKDOWN] (case-insensitive)"
                         + " but was 'xml'. See 'fizeau show --help'.",
                 "show",
@@ -73,24 +76,24 @@ class ResultsCommandTest {
     }
 
     @Test
-    void shouldEndWithAStatusOfItsOwnWhenToldToBeStrictAndARowIsInvalid() {
+    void shouldExitWithThreeIfStrictAndRowIsInvalid() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
         final String folder = builder.closed(0, "tcp-nio", 8000).write().toString();
         assertThat(execute("show", folder, "--strict")).isZero();
-        builder.kit(0, "FAILED", "shouldKeepOrder").write();
+        builder.tck(0, "FAILED", "shouldKeepOrder").write();
         assertThat(execute("show", folder)).isZero();
         assertThat(execute("show", folder, "--strict")).isEqualTo(3);
         assertThat(out.toString()).contains("shouldKeepOrder");
     }
 
     @Test
-    void shouldReadAMinorVersionOfTheManifestAndRefuseAnotherMajorOne() {
+    void shouldAcceptMinorAndRejectMajorManifestVersion() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
         builder.closed(0, "tcp-nio", 8000).manifest().put("schema", "fizeau.manifest/1.7");
         assertThat(execute("show", builder.write().toString())).isZero();
         out.getBuffer().setLength(0);
         builder.manifest().put("schema", "fizeau.manifest/10");
-        assertBad(
+        assertBadInput(
                 "fizeau: " + temp.resolve("manifest.json")
                         + ": has schema \"fizeau.manifest/10\"; this version reads \"fizeau.manifest/1\"",
                 "show",
@@ -168,7 +171,7 @@ class ResultsCommandTest {
                 .write();
     }
 
-    private void assertBad(final String line, final String... args) {
+    private void assertBadInput(final String line, final String... args) {
         err.getBuffer().setLength(0);
         assertThat(execute(args)).isEqualTo(2);
         assertThat(err.toString()).isEqualTo(line + System.lineSeparator());

@@ -17,9 +17,9 @@ final class RunCommands {
     private RunCommands() {}
 
     /** The outcome of a command; {@code errors} excludes progress lines. */
-    record Outcome(int status, String out, List<String> errors) {
+    record CliOutcome(int status, String out, List<String> errors) {
         /** Asserts that validation handled the input, not the fallback for unexpected exceptions. */
-        Outcome assertNoCrash() {
+        CliOutcome assertNoCrash() {
             assertThat(String.join("\n", errors)).doesNotContain("cannot be processed", "\tat ");
             assertThat(out + errors).doesNotContain("\033");
             assertThat(status).isBetween(0, 2);
@@ -37,7 +37,7 @@ final class RunCommands {
     }
 
     /** Runs a command on a run, and on a good one too if it takes several. Files go into the directory {@code out}. */
-    static Outcome invoke(String command, Path run, Path good, Path out) throws IOException {
+    static CliOutcome invoke(String command, Path run, Path good, Path out) throws IOException {
         Files.deleteIfExists(out.resolve("packed.zip"));
         return switch (command) {
             case "compare" -> execute(command, good, run);
@@ -51,14 +51,14 @@ final class RunCommands {
         };
     }
 
-    static Outcome execute(Object... arguments) {
+    static CliOutcome execute(Object... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int status = ResultsCommand.commandLine()
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
-        return new Outcome(
+        return new CliOutcome(
                 status,
                 out.toString(),
                 err.toString()

@@ -3,16 +3,16 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.Comparison;
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.RunComparison.Side;
+import io.fizeau.results.compare.ComparisonSide;
+import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
-import io.fizeau.results.metric.Measures;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.Row;
@@ -73,7 +73,7 @@ class StallCorrectionTest {
     void shouldShowRawNextToCorrected(final Suite suite) {
         final String benchmark = suite.benchmark() + (suite.benchmark().contains(".") ? "" : ".any");
         final Path run = builder.transport("udp", "spinning")
-                .figures(0, benchmark, Map.of("transport", "udp"), 1, p99(100, 300, 900))
+                .customMetrics(0, benchmark, Map.of("transport", "udp"), 1, p99(100, 300, 900))
                 .write();
         assertThat(List.of(execute("show", run, "--full"), execute("show", run, "--why=udp")))
                 .allSatisfy(text -> assertThat(text)
@@ -127,9 +127,9 @@ class StallCorrectionTest {
 
     @Test
     void shouldWarnAboutTheCauseOfStalls() {
-        row("tcp-nio", round -> Map.of(StallMetrics.FRACTION, round < 2 ? 0.3 : 0.02, StallMetrics.OWN, 0.001));
+        row("tcp-nio", round -> Map.of(StallMetrics.FRACTION, round < 2 ? 0.3 : 0.02, StallMetrics.OWN_THREADS, 0.001));
         row("udp", round -> Map.of(StallMetrics.FRACTION, 0.3, StallMetrics.DEPENDENT, 0.0));
-        row("shm", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.OWN, 0.2));
+        row("shm", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.OWN_THREADS, 0.2));
         row("uds", round -> Map.of(StallMetrics.FRACTION, 0.02, StallMetrics.DEPENDENT, round == 0 ? 1.0 : 0.0));
         assertWarned(FindingKind.STALLS_FOLLOW_TRANSPORT, "udp");
         assertWarned(FindingKind.OWN_THREADS, "shm");
@@ -157,17 +157,17 @@ class StallCorrectionTest {
     void shouldExportAnUncertainUpperBoundWithTheLowerBound() {
         row("udp", round -> Map.of("corrected:max", 2e7, "corrected.low:p99", 100.0, "corrected.low:max", 200.0));
         final Row row = RunReader.read(builder.write()).rows().get(0);
-        assertThat(Measures.of(row))
+        assertThat(RowMetrics.of(row))
                 .filteredOn(measure -> measure.name().equals("corrected:p99"))
                 .singleElement()
-                .matches(measure -> measure.ofFork().isUncertain(row.forks().get(0)));
+                .matches(measure -> measure.forkMetric().isUncertain(row.forks().get(0)));
     }
 
     @Test
     void shouldCompareTheCorrectedValueThatTheTableShows() {
         row("udp", round -> p99(100, 120, 105));
         final Row row = RunReader.read(builder.write()).rows().get(0);
-        assertThat(Measures.find(row, Measures.CORRECTED_P99)
+        assertThat(RowMetrics.find(row, RowMetrics.CORRECTED_P99)
                         .orElseThrow()
                         .of(row.forks().get(0)))
                 .isEqualTo(CorrectedLatency.of(row, "p99").orElseThrow().highNs())
@@ -177,7 +177,7 @@ class StallCorrectionTest {
     @ParameterizedTest
     @CsvSource({"0, EQUIVALENT", "50, UNCERTAIN"})
     void shouldGiveNoVerdictIfBothSidesAreCensoredAtTheDeadline(final double lost, final Verdict expected) {
-        final List<Side> sides = new ArrayList<>();
+        final List<ComparisonSide> sides = new ArrayList<>();
         for (final String side : List.of("base", "candidate")) {
             builder = new RunFolderBuilder(temp.resolve(side));
             builder.manifest()
@@ -190,18 +190,18 @@ class StallCorrectionTest {
                     final double p99Ns = 900 + (round + side.length() + transport.length()) % 3;
                     final Map<String, Double> metrics = p99(p99Ns, p99Ns, p99Ns);
                     metrics.putAll(Map.of(
-                            "ledger:due",
+                            "messages:scheduled",
                             1e3,
-                            "ledger:accepted",
+                            "messages:accepted",
                             1e3,
-                            "ledger:onTime",
+                            "messages:onTime",
                             1e3 - lost,
-                            "ledger:lost",
+                            "messages:lost",
                             lost));
                     return metrics;
                 });
             }
-            sides.add(new Side(side, List.of(RunReader.read(builder.write()))));
+            sides.add(new ComparisonSide(side, List.of(RunReader.read(builder.write()))));
         }
         assertThat(RunComparisons.of(sides.get(0), sides.get(1), ComparisonOptions.DEFAULT, false)
                         .comparisons())
@@ -250,7 +250,7 @@ class StallCorrectionTest {
     void shouldMarkACorrectedValueThatStillContainsScheduleLag(final double correctedNs, final boolean isUncertain) {
         row("udp", round -> {
             final Map<String, Double> metrics = p99(correctedNs, correctedNs, 100_000);
-            metrics.put("lateness:p99", 80_000.0);
+            metrics.put("scheduleLag:p99", 80_000.0);
             return metrics;
         });
         final Row row = RunReader.read(builder.write()).rows().get(0);
@@ -260,17 +260,17 @@ class StallCorrectionTest {
     @Test
     void shouldWarnOfDifferentBatchSizesInAComparison() {
         final Path base = builder.transport("udp", "spinning")
-                .oneWay(0, "udp", "gathered", 1e6)
+                .oneWay(0, "udp", "batched", 1e6)
                 .write();
         builder = new RunFolderBuilder(temp.resolve("candidate"));
         builder.manifest().put("label", "candidate");
-        builder.transport("udp", "spinning").oneWay(0, "udp", "gathered", 2e6).note("clientBatchBytes", "8192");
+        builder.transport("udp", "spinning").oneWay(0, "udp", "batched", 2e6).note("clientBatchBytes", "8192");
         assertThat(execute("compare", base, builder.write(), "--format=csv"))
                 .contains("the batch sizes differ: not reported in the baseline, 8192 B in the candidate");
     }
 
     @ParameterizedTest
-    @CsvSource({"pathBytes=0&window=131072, true", "pathBytes=0&window=262144, false"})
+    @CsvSource({"pathBytes=0&windowBytes=131072, true", "pathBytes=0&windowBytes=262144, false"})
     void shouldWarnIfAeronsWindowWasNotSizedForTheLink(final String settings, final boolean isWarned) {
         builder.transport("aeron-udp", "spinning")
                 .overLink(
@@ -303,7 +303,7 @@ class StallCorrectionTest {
     }
 
     private void assertSecondRow(final Basis basis, final Verdict verdict) {
-        final Comparison lead =
+        final MetricComparison lead =
                 RunEvaluation.of(RunReader.read(builder.write())).comparisons().get(0);
         assertThat(Basis.of(lead.metric().id())).isEqualTo(basis);
         assertThat(lead.verdict()).isEqualTo(verdict);
@@ -312,7 +312,7 @@ class StallCorrectionTest {
     private void row(final String transport, final IntFunction<Map<String, Double>> metricsOfRound) {
         builder.transport(transport, "spinning");
         for (int round = 0; round < Verdict.MIN_ROUNDS; round++) {
-            builder.figures(
+            builder.customMetrics(
                     round,
                     "OpenLoopBenchmark.offered",
                     Map.of("transport", transport, "rate", "1k", "messageBytes", "32"),

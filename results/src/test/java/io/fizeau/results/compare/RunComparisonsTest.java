@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.RunComparison.ManifestDifference;
-import io.fizeau.results.compare.RunComparison.Side;
 import io.fizeau.results.generate.RunGenerator;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -25,71 +23,74 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunComparisonsTest {
-    private static final Options STANDARD = options(false);
+    private static final CompareOptions DEFAULT_OPTIONS = options(false);
 
     @TempDir
     private Path temp;
 
-    private static Side side(final Path... locations) {
+    private static ComparisonSide side(final Path... locations) {
         final List<Run> runs = new ArrayList<>();
         for (final Path location : locations) {
             runs.add(RunReader.read(location));
         }
-        return new Side(String.valueOf(locations[0].getFileName()), runs);
+        return new ComparisonSide(String.valueOf(locations[0].getFileName()), runs);
     }
 
     private static RunGenerator small(final long seed) {
         return new RunGenerator(seed).rows(2).buckets(40).start(Instant.ofEpochSecond(1_800_000_000 + seed));
     }
 
-    private static Comparison line(final RunComparison comparison, final String metric) {
+    private static MetricComparison findComparison(final RunComparison comparison, final String metric) {
         return comparison.comparisons().stream()
                 .filter(line -> line.metric().id().equals(metric))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private record Options(ComparisonOptions comparison, boolean isForced) {}
+    private record CompareOptions(ComparisonOptions comparison, boolean isForced) {}
 
-    private static Options options(final boolean forced, final String... metrics) {
-        return new Options(new ComparisonOptions(List.of(metrics), OptionalDouble.empty()), forced);
+    private static CompareOptions options(final boolean forced, final String... metrics) {
+        return new CompareOptions(new ComparisonOptions(List.of(metrics), OptionalDouble.empty()), forced);
     }
 
-    private static RunComparison compare(final Side base, final Side candidate, final Options options) {
+    private static RunComparison compare(
+            final ComparisonSide base, final ComparisonSide candidate, final CompareOptions options) {
         return RunComparisons.of(base, candidate, options.comparison(), options.isForced());
     }
 
     @Test
     void shouldPairTheSidesOfAnInterleavedRunByRound() {
         final List<Path> pair = small(7).spread(0.03, 0.5).forks(10).ratio(1.2).writePair(temp);
-        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), STANDARD);
-        assertThat(comparison.design()).isEqualTo(Design.PAIRED);
-        final Comparison p50 = line(comparison, "p50");
+        final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS);
+        assertThat(comparison.design()).isEqualTo(ComparisonDesign.PAIRED);
+        final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
         assertThat(p50.ratio().ratio()).isCloseTo(1.2, within(0.06));
         assertThat(p50.samples().isPaired()).isTrue();
         assertThat(p50.ranks().pValue()).isCloseTo(2.0 / 1024, within(1e-9));
         assertThat(p50.ranks().cliffsDelta()).isEqualTo(1);
-        assertThat(line(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
+        assertThat(findComparison(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
         assertThat(comparison.differences())
                 .extracting(ManifestDifference::field)
                 .containsExactly("build.gitCommit");
     }
 
     @Test
-    void shouldCallTheSameImprovedWhenTheSidesAreSwapped() {
+    void shouldReportBetterWhenSidesAreSwapped() {
         final List<Path> pair = small(7).forks(10).ratio(1.2).writePair(temp);
-        final RunComparison comparison = compare(side(pair.get(1)), side(pair.get(0)), STANDARD);
-        assertThat(comparison.design()).isEqualTo(Design.PAIRED);
-        assertThat(line(comparison, "p50").verdict()).isEqualTo(Verdict.BETTER);
+        final RunComparison comparison = compare(side(pair.get(1)), side(pair.get(0)), DEFAULT_OPTIONS);
+        assertThat(comparison.design()).isEqualTo(ComparisonDesign.PAIRED);
+        assertThat(findComparison(comparison, "p50").verdict()).isEqualTo(Verdict.BETTER);
     }
 
     @Test
-    void shouldDecideNothingBetweenTwoSessions() {
+    void shouldGiveNoVerdictWithOneSessionPerSide() {
         final RunComparison comparison = compare(
-                side(small(1).write(temp.resolve("a"))), side(small(2).ratio(2).write(temp.resolve("b"))), STANDARD);
-        assertThat(comparison.design()).isEqualTo(Design.SESSION_CONFOUNDED);
-        final Comparison p50 = line(comparison, "p50");
+                side(small(1).write(temp.resolve("a"))),
+                side(small(2).ratio(2).write(temp.resolve("b"))),
+                DEFAULT_OPTIONS);
+        assertThat(comparison.design()).isEqualTo(ComparisonDesign.SESSION_CONFOUNDED);
+        final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
         assertThat(p50.ratio().ratio()).isCloseTo(2, within(0.1));
         assertThat(p50.ratio().low()).isLessThan(2);
@@ -97,7 +98,7 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldTakeTheSessionAsTheSampleWhereThereAreSeveral() {
+    void shouldUseSessionsAsSamples() {
         final RunComparison comparison = compare(
                 side(
                         small(1).write(temp.resolve("a")),
@@ -106,9 +107,9 @@ class RunComparisonsTest {
                 side(
                         small(4).ratio(1.5).write(temp.resolve("d")),
                         small(5).ratio(1.53).write(temp.resolve("e"))),
-                STANDARD);
-        assertThat(comparison.design()).isEqualTo(Design.SESSIONS);
-        final Comparison p50 = line(comparison, "p50");
+                DEFAULT_OPTIONS);
+        assertThat(comparison.design()).isEqualTo(ComparisonDesign.SESSIONS);
+        final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.ratio().baseCount()).isEqualTo(3);
         assertThat(p50.ratio().candidateCount()).isEqualTo(2);
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
@@ -117,19 +118,20 @@ class RunComparisonsTest {
     @Test
     void shouldGiveNoVerdictBelowFourRounds() {
         final List<Path> pair = small(7).forks(3).ratio(2).writePair(temp);
-        final Comparison p50 = line(compare(side(pair.get(0)), side(pair.get(1)), STANDARD), "p50");
+        final MetricComparison p50 =
+                findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.TOO_FEW_ROUNDS);
     }
 
     @Test
-    void shouldNotCallEquivalentWhatIsMerelyNotSignificant() {
+    void shouldNotTreatInsignificantAsEquivalent() {
         final List<Path> pair = small(8).forks(6).spread(0.2, 0).writePair(temp);
-        assertThat(line(compare(side(pair.get(0)), side(pair.get(1)), STANDARD), "p50")
+        assertThat(findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "p50")
                         .verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
     }
 
-    private Path plain(
+    private Path plainJmhFile(
             final String name, final String benchmark, final String mode, final String unit, final double score)
             throws IOException {
         final StringBuilder forks = new StringBuilder();
@@ -148,38 +150,38 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldCompareJmhFilesOfAnyProjectInWhateverUnit() throws IOException {
+    void shouldCompareForeignJmhFilesAcrossUnits() throws IOException {
         final RunComparison comparison = compare(
-                side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
-                side(plain("b.json", "parse", "avgt", "us/op", 3)),
-                STANDARD);
-        final Comparison time = line(comparison, "time");
+                side(plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000)),
+                side(plainJmhFile("b.json", "parse", "avgt", "us/op", 3)),
+                DEFAULT_OPTIONS);
+        final MetricComparison time = findComparison(comparison, "time");
         assertThat(time.ratio().ratio()).isCloseTo(1.5, within(0.01));
         assertThat(time.verdict()).isEqualTo(Verdict.SESSION_CONFOUNDED);
         assertThat(comparison.problems()).isEmpty();
     }
 
     @Test
-    void shouldNameWhatIsMeasuredInAnotherMode() throws IOException {
+    void shouldReportDifferentJmhModes() throws IOException {
         final RunComparison comparison = compare(
-                side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
-                side(plain("b.json", "parse", "thrpt", "ops/s", 3)),
-                STANDARD);
+                side(plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000)),
+                side(plainJmhFile("b.json", "parse", "thrpt", "ops/s", 3)),
+                DEFAULT_OPTIONS);
         assertThat(comparison.problems())
                 .containsExactly(
                         "Parser.parse size=10: the baseline has time in ns, the candidate has rate in 1/s: it was"
                                 + " measured in another mode; not compared");
         assertThat(comparison.comparisons())
-                .extracting(Comparison::verdict)
+                .extracting(MetricComparison::verdict)
                 .containsOnly(Verdict.MISSING, Verdict.NO_BASELINE);
     }
 
     @Test
-    void shouldTellModesAndThreadsOfJmhFilesApart() throws IOException {
-        final Path one = plain("a.json", "parse", "avgt", "ns/op", 2000);
-        final Path threads = plain("b.json", "parse", "avgt", "ns/op", 3000);
+    void shouldDistinguishJmhModesAndThreadCounts() throws IOException {
+        final Path one = plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000);
+        final Path threads = plainJmhFile("b.json", "parse", "avgt", "ns/op", 3000);
         Files.writeString(threads, Files.readString(threads).replace("\"threads\": 1", "\"threads\": 8"));
-        assertThatThrownBy(() -> compare(side(one), side(threads), STANDARD))
+        assertThatThrownBy(() -> compare(side(one), side(threads), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("jmh.threads=(none) in the base and 8 in the candidate");
         final String average = Files.readString(one);
@@ -193,80 +195,81 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldNameWhatOnlyOneSideHas() throws IOException {
+    void shouldReportRowsOfOnlyOneSide() throws IOException {
         final RunComparison comparison = compare(
-                side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
-                side(plain("b.json", "print", "avgt", "ns/op", 3)),
-                STANDARD);
+                side(plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000)),
+                side(plainJmhFile("b.json", "print", "avgt", "ns/op", 3)),
+                DEFAULT_OPTIONS);
         assertThat(comparison.comparisons())
                 .extracting(line -> line.row() + ": " + line.verdict())
                 .containsExactly("Parser.parse size=10: MISSING", "Parser.print size=10: NO_BASELINE");
     }
 
     @Test
-    void shouldRefuseTheSameRunTwiceAlsoAsACopy() throws IOException {
-        final Path one = plain("a.json", "parse", "avgt", "ns/op", 2000);
+    void shouldRejectSameRunAndItsCopy() throws IOException {
+        final Path one = plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000);
         final Path copy = Files.copy(one, temp.resolve("b.json"));
         for (final Path other : List.of(one, copy)) {
-            assertThatThrownBy(() -> compare(side(one), side(other), STANDARD))
+            assertThatThrownBy(() -> compare(side(one), side(other), DEFAULT_OPTIONS))
                     .isInstanceOf(ResultsException.class)
                     .hasMessageContaining("is the same run")
                     .hasMessageContaining("--against self");
         }
         final Path folder = small(1).write(temp.resolve("run"));
         final Path folderCopy = small(1).write(temp.resolve("copy"));
-        assertThatThrownBy(() -> compare(side(folder), side(folderCopy), STANDARD))
+        assertThatThrownBy(() -> compare(side(folder), side(folderCopy), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("is the same run");
     }
 
     @Test
-    void shouldRefuseBothSidesOfOnePairAsSessionsOfOneSide() {
+    void shouldRejectBothHalvesOfInterleavedRunOnOneSide() {
         final List<Path> one = small(1).label("one").writePair(temp.resolve("1"));
         final List<Path> two = small(2).label("two").ratio(2).writePair(temp.resolve("2"));
-        assertThatThrownBy(() -> compare(side(one.get(0), one.get(1)), side(two.get(0), two.get(1)), STANDARD))
+        assertThatThrownBy(() -> compare(side(one.get(0), one.get(1)), side(two.get(0), two.get(1)), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageStartingWith(one.get(1) + ": and " + one.get(0)
                         + " are both sides of one interleaved run, and both given as the base: ");
-        assertThatThrownBy(
-                        () -> compare(side(small(3).write(temp.resolve("3"))), side(two.get(0), two.get(1)), STANDARD))
+        assertThatThrownBy(() ->
+                        compare(side(small(3).write(temp.resolve("3"))), side(two.get(0), two.get(1)), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("both given as the candidate");
     }
 
     @Test
-    void shouldRefuseARunFolderBesideAFileInItAndTwoFilesOfOne() {
+    void shouldRejectFilesOfSameRunFolder() {
         final Path folder = small(1).write(temp.resolve("run"));
         final Path first = folder.resolve("jmh/000.json");
         final Path second = folder.resolve("jmh/001.json");
         for (final List<Path> given : List.of(List.of(folder, first), List.of(first, folder), List.of(first, second))) {
-            assertThatThrownBy(() -> compare(side(given.get(0)), side(given.get(1)), STANDARD))
+            assertThatThrownBy(() -> compare(side(given.get(0)), side(given.get(1)), DEFAULT_OPTIONS))
                     .isInstanceOf(ResultsException.class)
                     .hasMessageStartingWith(given.get(1) + ": is the same run as " + given.get(0));
         }
         final Path other = small(2).write(temp.resolve("other")).resolve("jmh/000.json");
-        assertThat(compare(side(first), side(other), STANDARD).design()).isEqualTo(Design.SESSION_CONFOUNDED);
+        assertThat(compare(side(first), side(other), DEFAULT_OPTIONS).design())
+                .isEqualTo(ComparisonDesign.SESSION_CONFOUNDED);
     }
 
     @Test
-    void shouldTakeFilesBesideAManifestOfAnotherKindForTwoRuns() throws IOException {
+    void shouldIgnoreUnrelatedManifestFile() throws IOException {
         Files.writeString(temp.resolve("manifest.json"), "{\"name\": \"some web page\"}");
         assertThat(compare(
-                                side(plain("a.json", "parse", "avgt", "ns/op", 2000)),
-                                side(plain("b.json", "parse", "avgt", "ns/op", 2001)),
-                                STANDARD)
+                                side(plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000)),
+                                side(plainJmhFile("b.json", "parse", "avgt", "ns/op", 2001)),
+                                DEFAULT_OPTIONS)
                         .comparisons())
                 .hasSize(1);
     }
 
     @Test
-    void shouldRefuseACopyOfAFolderWithoutAManifest() throws IOException {
+    void shouldRejectCopyOfFolderWithoutManifest() throws IOException {
         final Path folder = small(1).write(temp.resolve("run"));
         final Path copy = small(1).write(temp.resolve("copy"));
         Files.delete(folder.resolve("manifest.json"));
         Files.delete(copy.resolve("manifest.json"));
         for (final Path other : List.of(copy, folder.resolve("jmh/001.json"), copy.resolve("jmh/001.json"))) {
-            assertThatThrownBy(() -> compare(side(folder), side(other), STANDARD))
+            assertThatThrownBy(() -> compare(side(folder), side(other), DEFAULT_OPTIONS))
                     .isInstanceOf(ResultsException.class)
                     .hasMessageContaining("is the same run as");
         }
@@ -282,13 +285,13 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldRefuseAnotherParameterUnlessForced() {
+    void shouldRejectDifferentParameterUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "aeron-udp", "LOOPBACK");
-        assertThatThrownBy(() -> compare(side(base), side(candidate), STANDARD))
+        assertThatThrownBy(() -> compare(side(base), side(candidate), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage("RoundTripBenchmark.closed: a parameter differs throughout: transport=tcp-nio in the base"
-                        + " and aeron-udp in the candidate; not compared (--force compares all the same)");
+                .hasMessage("RoundTripBenchmark.closed: a parameter differs in all rows: transport=tcp-nio in the base"
+                        + " and aeron-udp in the candidate; not compared (--force compares them anyway)");
         final RunComparison forced = compare(side(base), side(candidate), options(true, "p50"));
         assertThat(forced.comparisons()).hasSize(1);
         assertThat(forced.comparisons().get(0).row().param("transport")).isEqualTo("aeron-udp");
@@ -297,10 +300,10 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldRefuseAnotherTopologyUnlessForced() {
+    void shouldRejectDifferentTopologyUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "tcp-nio", "NETWORK");
-        assertThatThrownBy(() -> compare(side(base), side(candidate), STANDARD))
+        assertThatThrownBy(() -> compare(side(base), side(candidate), DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessageContaining("topology LOOPBACK in a and NETWORK in b");
         assertThat(compare(side(base), side(candidate), options(true)).differences())
@@ -309,39 +312,44 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldNotJudgeAnotherMachineInThePlaceOfAnotherProgramUnlessForced() throws IOException {
+    void shouldRejectDifferentMachineUnlessForced() throws IOException {
         final List<Path> base = List.of(small(1).write(temp.resolve("a")), small(2).write(temp.resolve("b")));
         final List<Path> candidate = List.of(small(3).write(temp.resolve("c")), small(4).write(temp.resolve("d")));
         for (final Path folder : candidate) {
             final Path manifest = folder.resolve("manifest.json");
             Files.writeString(manifest, Files.readString(manifest).replace("A Processor", "Another"));
         }
-        final Side one = side(base.get(0), base.get(1));
-        final Side other = side(candidate.get(0), candidate.get(1));
-        assertThatThrownBy(() -> compare(one, other, STANDARD))
+        final ComparisonSide one = side(base.get(0), base.get(1));
+        final ComparisonSide other = side(candidate.get(0), candidate.get(1));
+        assertThatThrownBy(() -> compare(one, other, DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage("machine A Processor, 2 CPUs in a and Another, 2 CPUs in c: the difference may"
-                        + " be the machines'; --force compares all the same");
-        assertThat(line(compare(one, other, options(true)), "p50").verdict().isTested())
+                .hasMessage("machine A Processor, 2 CPUs in a and Another, 2 CPUs in c: the machines may"
+                        + " cause the difference; --force compares them anyway");
+        assertThat(findComparison(compare(one, other, options(true)), "p50")
+                        .verdict()
+                        .isTested())
                 .isTrue();
-        assertThat(compare(side(base.get(0)), side(candidate.get(0)), STANDARD).design())
-                .isEqualTo(Design.SESSION_CONFOUNDED);
+        assertThat(compare(side(base.get(0)), side(candidate.get(0)), DEFAULT_OPTIONS)
+                        .design())
+                .isEqualTo(ComparisonDesign.SESSION_CONFOUNDED);
     }
 
     @Test
     void shouldCompareTheUnitsOfAllSessions() throws IOException {
-        final Side base =
-                side(plain("a.json", "parse", "thrpt", "a/op", 2000), plain("b.json", "parse", "thrpt", "b/op", 2000));
-        final Side candidate =
-                side(plain("c.json", "parse", "thrpt", "a/op", 2001), plain("d.json", "parse", "thrpt", "a/op", 2002));
-        assertThatThrownBy(() -> compare(base, candidate, STANDARD))
+        final ComparisonSide base = side(
+                plainJmhFile("a.json", "parse", "thrpt", "a/op", 2000),
+                plainJmhFile("b.json", "parse", "thrpt", "b/op", 2000));
+        final ComparisonSide candidate = side(
+                plainJmhFile("c.json", "parse", "thrpt", "a/op", 2001),
+                plainJmhFile("d.json", "parse", "thrpt", "a/op", 2002));
+        assertThatThrownBy(() -> compare(base, candidate, DEFAULT_OPTIONS))
                 .isInstanceOf(ResultsException.class)
                 .hasMessage(
                         "Parser.parse size=10: score has the units a/op and b/op, which cannot be converted; not compared");
     }
 
     @Test
-    void shouldNameAMetricThatNoRowHas() {
+    void shouldReportUnknownMetric() {
         final List<Path> pair = small(7).writePair(temp);
         final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50", "p77"));
         assertThat(comparison.problems()).hasSize(1);
@@ -356,7 +364,7 @@ class RunComparisonsTest {
         void write(RunFolderBuilder builder, boolean isBase, int round);
     }
 
-    /** Both sides of an interleaved run of six rounds. */
+    /** Writes both sides of an interleaved run of six rounds. */
     private List<Path> pair(final ForkWriter fork) {
         final List<Path> pair = new ArrayList<>();
         for (final String side : List.of("base", "candidate")) {
@@ -380,24 +388,25 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldCallMoreOfARateBetter() {
+    void shouldTreatHigherRateAsBetter() {
         final List<Path> pair = pair(
                 "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[%f]]}",
                 "{\"score\": 1, \"scoreUnit\": \"ops/ms\", \"rawData\": [[%f]]}", "thrpt");
-        final Comparison rate = line(compare(side(pair.get(0)), side(pair.get(1)), STANDARD), "rate");
+        final MetricComparison rate =
+                findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "rate");
         assertThat(rate.verdict()).isEqualTo(Verdict.BETTER);
         assertThat(rate.ratio().ratio()).isCloseTo(1000, within(1e-6));
-        assertThat(rate.worseBy()).isNegative();
+        assertThat(rate.logRegression()).isNegative();
     }
 
     @Test
-    void shouldGiveAnInvalidRowNoVerdictAndNoPlaceInTheFamily() {
+    void shouldExcludeInvalidRowFromVerdictsAndHolmFamily() {
         final List<Path> pair = new ArrayList<>();
         for (final String side : List.of("base", "candidate")) {
             final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve(side))
                     .transport("tcp-nio", "spinning")
                     .transport("aeron-udp", "spinning")
-                    .kit(1, side.equals("base") ? "PASSED" : "FAILED", "shouldKeepOrder");
+                    .tck(1, side.equals("base") ? "PASSED" : "FAILED", "shouldKeepOrder");
             builder.manifest().putObject("interleaved").put("id", "x").put("side", side);
             for (int round = 0; round < 6; round++) {
                 builder.closed(round, "tcp-nio", 1000 + round).closed(round, "aeron-udp", 1000 + round * 7);
@@ -405,17 +414,17 @@ class RunComparisonsTest {
             pair.add(builder.write());
         }
         final RunComparison comparison = compare(side(pair.get(0)), side(pair.get(1)), options(false, "p50"));
-        final Map<String, Comparison> lines = comparison.comparisons().stream()
+        final Map<String, MetricComparison> lines = comparison.comparisons().stream()
                 .collect(Collectors.toMap(line -> line.row().param("transport"), line -> line));
         assertThat(lines.get("aeron-udp").verdict()).isEqualTo(Verdict.INVALID);
         assertThat(lines.get("aeron-udp").notes())
                 .containsExactly("candidate: conformance tests failed: shouldKeepOrder");
         assertThat(lines.get("tcp-nio").verdict()).isEqualTo(Verdict.EQUIVALENT);
-        assertThat(lines.get("tcp-nio").family()).isEqualTo(1);
+        assertThat(lines.get("tcp-nio").familySize()).isEqualTo(1);
     }
 
     @Test
-    void shouldNotTakeBackgroundAllocationForARegressionButAnObjectPerMessage() {
+    void shouldIgnoreBackgroundAllocationButDetectPerMessageAllocation() {
         final List<Path> pair = pair((builder, isBase, round) -> builder.overLink(
                 round,
                 "RoundTripBenchmark.closed",
@@ -428,15 +437,15 @@ class RunComparisonsTest {
                         "server:alloc.norm",
                         isBase ? 0.002 : 0.02)));
         for (final Path folder : pair) {
-            inBytes(folder);
+            changeUnitsToBytes(folder);
         }
         final RunComparison comparison =
                 compare(side(pair.get(0)), side(pair.get(1)), options(false, "client:alloc.norm", "server:alloc.norm"));
-        assertThat(line(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.WORSE);
-        assertThat(line(comparison, "server:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
+        assertThat(findComparison(comparison, "client:alloc.norm").verdict()).isEqualTo(Verdict.WORSE);
+        assertThat(findComparison(comparison, "server:alloc.norm").verdict()).isEqualTo(Verdict.EQUIVALENT);
     }
 
-    private static void inBytes(final Path folder) {
+    private static void changeUnitsToBytes(final Path folder) {
         try (var files = Files.list(folder.resolve("jmh"))) {
             for (final Path file : files.toList()) {
                 Files.writeString(
@@ -448,15 +457,15 @@ class RunComparisonsTest {
     }
 
     @Test
-    void shouldSayThatThereIsNoRatioToNothing() {
+    void shouldReportNoRatioIfBaselineIsZero() {
         final List<Path> pair = pair((builder, isBase, round) -> builder.overLink(
                 round,
                 "RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio"),
                 Map.of("client:cpu.norm", isBase ? 0.0 : 5.0 + round)));
-        final Comparison cost = line(
+        final MetricComparison cost = findComparison(
                 compare(side(pair.get(0)), side(pair.get(1)), options(false, "client:cpu.norm")), "client:cpu.norm");
         assertThat(cost.verdict()).isEqualTo(Verdict.NO_RATIO);
-        assertThat(cost.quotient()).isNaN();
+        assertThat(cost.reportedRatio()).isNaN();
     }
 }

@@ -161,7 +161,7 @@ class RunEvaluationTest {
             builder.closed(round, "a", 1000.0 * (round + 1)).closed(5 - round, "b", 1100.0 * (6 - round));
         }
 
-        Comparison p50 = evaluate("").comparisons().get(0);
+        MetricComparison p50 = evaluate("").comparisons().get(0);
 
         assertThat(p50.ratio().sdLog()).isCloseTo(0, within(1e-9));
         assertThat(p50.verdict()).isEqualTo(Verdict.WORSE);
@@ -170,28 +170,32 @@ class RunEvaluationTest {
     @Test
     void shouldExcludeAnInvalidRowFromHolmsFamilyAndLeaveTheGateUndecided() {
         transports("a", "b", "c");
-        run.folder().kit(1, "FAILED", "shouldKeepOrder");
+        run.folder().tck(1, "FAILED", "shouldKeepOrder");
 
         RunEvaluation evaluation = evaluate("");
 
         assertThat(evaluation.comparisons().get(0).verdict()).isEqualTo(Verdict.INVALID);
-        assertThat(evaluation.comparisons().get(0).quotient()).isNaN();
-        assertThat(evaluation.comparisons().get(2).family()).isEqualTo(2);
-        assertThat(evaluation.gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluation.comparisons().get(0).reportedRatio()).isNaN();
+        assertThat(evaluation.comparisons().get(2).familySize()).isEqualTo(2);
+        assertThat(evaluation.gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
         assertThat(evaluation.gate().lines()).contains("No verdict: b (Round trip, 32 B): p50: the row is invalid.");
-        assertThat(evaluate("b").comparisons()).extracting(Comparison::verdict).containsOnly(Verdict.INVALID_BASELINE);
-        assertThat(evaluate("b").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluate("b").comparisons())
+                .extracting(MetricComparison::verdict)
+                .containsOnly(Verdict.INVALID_BASELINE);
+        assertThat(evaluate("b").gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
     }
 
     @Test
     void shouldLeaveTheGateUndecidedWithoutAComparisonOrWithTooFewRounds() {
         run.rounds(3);
         transports("a");
-        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
 
         run.row(ROUND_TRIP, Map.of("transport", "b"), 10);
-        assertThat(evaluate("").comparisons()).extracting(Comparison::verdict).containsOnly(Verdict.TOO_FEW_ROUNDS);
-        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluate("").comparisons())
+                .extracting(MetricComparison::verdict)
+                .containsOnly(Verdict.TOO_FEW_ROUNDS);
+        assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
     }
 
     @Test
@@ -199,10 +203,10 @@ class RunEvaluationTest {
         run.variant("old");
         run.variant("new");
         run.row(ROUND_TRIP, Map.of("variant", "old"), 1).row(ROUND_TRIP, Map.of("variant", "new"), 1);
-        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.PASSED);
+        assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.PASSED);
 
         run.row(Suites.ONE_WAY, Map.of("variant", "old"), 1).folder().incomplete("interrupted");
-        assertThat(evaluate("").gate().outcome()).isEqualTo(Gate.Outcome.UNDECIDED);
+        assertThat(evaluate("").gate().outcome()).isEqualTo(GateOutcome.UNDECIDED);
         assertThat(evaluate("").gate().lines())
                 .contains(
                         "No verdict: new (Throughput, 32 B, tcp-nio): not measured.",
@@ -214,14 +218,14 @@ class RunEvaluationTest {
         run.row(ROUND_TRIP, Map.of("transport", "a"), 1).row(ROUND_TRIP, Map.of("transport", "b"), 1.06);
 
         assertThat(evaluate("").comparisons())
-                .extracting(Comparison::verdict)
+                .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.WORSE, Verdict.EQUIVALENT);
         assertThat(RunEvaluation.of(
                                 RunReader.read(run.write()),
                                 "",
                                 new ComparisonOptions(List.of("p50", "max"), OptionalDouble.of(0.2)))
                         .comparisons())
-                .extracting(Comparison::verdict)
+                .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED);
     }
 

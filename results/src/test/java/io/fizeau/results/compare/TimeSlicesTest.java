@@ -29,21 +29,22 @@ class TimeSlicesTest {
     Path folder;
 
     @Test
-    void shouldResolveTwoPercentAlthoughTheHostChangesBySixty() {
+    void shouldResolveTwoPercentDespiteSixtyPercentHostVariation() {
         Path run = roundTrips(1.02, 1.02).write();
 
-        Comparison p50 = RunEvaluation.of(RunReader.read(run)).comparisons().get(0);
+        MetricComparison p50 =
+                RunEvaluation.of(RunReader.read(run)).comparisons().get(0);
 
-        assertThat(p50.quotient()).isCloseTo(1.02, withinPercentage(0.3));
+        assertThat(p50.reportedRatio()).isCloseTo(1.02, withinPercentage(0.3));
         assertThat(p50.ratio().halfWidth()).isLessThan(0.005);
-        assertThat(RunResults.read(run).firstScreen())
+        assertThat(RunResults.read(run).summaryText())
                 .contains("Time-sliced: roundtrip")
                 .doesNotContain("depends on");
     }
 
     @Test
     void shouldReportTheRatioOfEachHostState() {
-        String screen = RunResults.read(roundTrips(1.2, 0.8).write()).firstScreen();
+        String screen = RunResults.read(roundTrips(1.2, 0.8).write()).summaryText();
 
         assertThat(screen.replaceAll("\\s+", " "))
                 .contains("the ratio of p50 depends on core-to-core latency: aeron-udp 1.20 at 80.0 ns and 0.80");
@@ -63,9 +64,9 @@ class TimeSlicesTest {
 
         // t(0.995, 5) / t(0.975, 5)
         assertThat(interim.comparisons().get(0).ratio().halfWidth() / fixed).isCloseTo(1.569, withinPercentage(1));
-        assertThat(new SequentialRule(0, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
+        assertThat(new SequentialStoppingRule(0, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
                 .isEmpty();
-        assertThat(new SequentialRule(fixed, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
+        assertThat(new SequentialStoppingRule(fixed, ComparisonOptions.DEFAULT, false).unresolvedRows(interim))
                 .hasSize(2);
     }
 
@@ -74,7 +75,7 @@ class TimeSlicesTest {
         ComparisonOptions options = new ComparisonOptions(List.of("p99", "p99.9"), OptionalDouble.empty());
 
         assertThat(RunResults.interim(roundTrips(1, 1).write(), options).comparisons())
-                .extracting(Comparison::verdict)
+                .extracting(MetricComparison::verdict)
                 .containsExactly(Verdict.EQUIVALENT, Verdict.UNCERTAIN);
     }
 
@@ -91,32 +92,33 @@ class TimeSlicesTest {
                 "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> cycle == 7 ? 800e6 : 20e6) + '}');
 
         double rate = ForkMetrics.perSecond(
-                RunReader.read(run.write()).rows().get(0).okForks().get(0));
+                RunReader.read(run.write()).rows().get(0).successfulForks().get(0));
 
         assertThat(rate).isCloseTo(800 / 1.58, withinPercentage(0.01));
     }
 
-    private RunFolderBuilder roundTrips(double nearRatio, double farRatio) {
+    private RunFolderBuilder roundTrips(double lowLatencyRatio, double highLatencyRatio) {
         RunFolderBuilder run =
                 new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
         for (int round = 0; round < 6; round++) {
             fork(run, round, "tcp-nio", 10_000, 16_000);
-            fork(run, round, "aeron-udp", 10_000 * nearRatio, 16_000 * farRatio);
+            fork(run, round, "aeron-udp", 10_000 * lowLatencyRatio, 16_000 * highLatencyRatio);
         }
         return run;
     }
 
-    private void fork(RunFolderBuilder run, int round, String transport, double nearNs, double farNs) {
-        IntToDoubleFunction isFar = cycle -> (cycle + round) / 10 % 2;
+    private void fork(RunFolderBuilder run, int round, String transport, double lowLatencyNs, double highLatencyNs) {
+        IntToDoubleFunction isHighLatency = cycle -> (cycle + round) / 10 % 2;
         String secondary = "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6)
-                + ", \"" + Slices.CORE_TO_CORE + "\": " + result("ns", cycle -> 80 + 240 * isFar.applyAsDouble(cycle))
+                + ", \"" + Slices.CORE_TO_CORE + "\": "
+                + result("ns", cycle -> 80 + 240 * isHighLatency.applyAsDouble(cycle))
                 + ", \"" + Slices.MEDIAN + "\": "
                 + result(
                         "ns",
-                        cycle ->
-                                (isFar.applyAsDouble(cycle) > 0 ? farNs : nearNs) * (1 + 0.005 * random.nextGaussian()))
+                        cycle -> (isHighLatency.applyAsDouble(cycle) > 0 ? highLatencyNs : lowLatencyNs)
+                                * (1 + 0.005 * random.nextGaussian()))
                 // The median of the whole histogram jumps between the two states.
-                + ", \"service:p50\": " + scalar(random.nextBoolean() ? nearNs : farNs)
+                + ", \"service:p50\": " + scalar(random.nextBoolean() ? lowLatencyNs : highLatencyNs)
                 + ", \"service:p99\": " + scalar(1e5)
                 + ", \"service:p99.9\": " + scalar(2e5)
                 + ", \"service:max\": " + scalar(1e6) + '}';
@@ -125,7 +127,7 @@ class TimeSlicesTest {
                         RunFolderBuilder.CLOSED,
                         Map.of("transport", transport, "messageBytes", "32"),
                         "sample",
-                        result("ns/op", cycle -> nearNs),
+                        result("ns/op", cycle -> lowLatencyNs),
                         secondary)
                 .note(Slices.GROUP_NOTE, Integer.toString(2 * round));
     }

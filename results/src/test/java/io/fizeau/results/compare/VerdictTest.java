@@ -3,29 +3,29 @@ package io.fizeau.results.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.stats.RatioEstimate;
-import io.fizeau.results.suite.Direction;
+import io.fizeau.results.suite.MetricDirection;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
     @Test
-    void shouldCallADifferenceThatIsSureBetterOrWorse() {
+    void shouldReportSignificantDifferenceAsBetterOrWorse() {
         assertThat(verdict(6, 0.9, 0.85, 0.95, 0.01)).isEqualTo(Verdict.BETTER);
         assertThat(verdict(6, 1.1, 1.05, 1.15, 0.01)).isEqualTo(Verdict.WORSE);
     }
 
     @Test
-    void shouldNotCallWhatIsMerelyNotSignificantEquivalent() {
+    void shouldNotTreatInsignificantAsEquivalent() {
         assertThat(verdict(6, 1.0, 0.9, 1.1, 0.9)).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(verdict(6, 1.01, 0.98, 1.04, 0.4)).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
-    void shouldCallASureButTooSmallDifferenceEquivalent() {
+    void shouldReportSignificantButNegligibleDifferenceAsEquivalent() {
         assertThat(verdict(20, 1.01, 1.005, 1.015, 1e-6)).isEqualTo(Verdict.EQUIVALENT);
     }
 
     @Test
-    void shouldLetHolmTakeAVerdictBack() {
+    void shouldBeInconclusiveIfHolmCorrectionRemovesSignificance() {
         assertThat(verdict(6, 0.9, 0.82, 0.99, 0.06)).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
@@ -34,7 +34,7 @@ class VerdictTest {
         return Verdict.of(
                 new RatioEstimate(pairs, pairs, pairs, ratio, low, high, 0.01, 0.02, pairs - 1),
                 holmP < Verdict.SIGNIFICANCE,
-                Direction.LESS,
+                MetricDirection.LOWER,
                 0.03);
     }
 }

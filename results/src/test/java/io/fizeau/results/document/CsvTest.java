@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class CsvTest {
     @Test
-    void shouldQuoteWhatWouldEndAField() {
+    void shouldQuoteFieldsWithDelimiters() {
         assertThat(Csv.line(List.of("a", "b,c", "say \"x\"", "two\nlines", "")))
                 .isEqualTo("a,\"b,c\",\"say \"\"x\"\"\",\"two\nlines\",\r\n");
     }
@@ -27,7 +27,7 @@ class CsvTest {
     }
 
     @Test
-    void shouldLeaveEmptyWhatIsNoNumber() {
+    void shouldWriteNonFiniteNumbersAsEmptyFields() {
         assertThat(Csv.number(Double.NaN)).isEmpty();
         assertThat(Csv.number(Double.POSITIVE_INFINITY)).isEmpty();
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class FieldsTest {
     @Test
-    void shouldKeepTheKindAndTheOrderOfValuesInJson() {
+    void shouldPreserveValueTypesAndOrderInJson() {
         final Fields fields = new Fields()
                 .with("text", "a \"b\"")
                 .with("count", 3)
@@ -33,7 +33,7 @@ class FieldsTest {
     }
 
     @Test
-    void shouldWriteCellsOfCsvWithoutLossAndEmptyWhereNothingIs() {
+    void shouldWriteLosslessCsvFieldsAndLeaveMissingValuesEmpty() {
         final Fields fields = new Fields()
                 .with("rate", 8.8e7)
                 .with("ratio", 0.1 + 0.2)
@@ -47,7 +47,7 @@ class FieldsTest {
     }
 
     @Test
-    void shouldReplaceAValueInItsPlace() {
+    void shouldReplaceValueInPlace() {
         final Fields fields = new Fields().with("a", 1).with("b", 2).with("a", 3);
         assertThat(fields.with(new Fields().with("b", 4))).hasToString("{\"a\":3,\"b\":4}");
     }

@@ -18,17 +18,17 @@ class OutputFileTest {
     private Path temp;
 
     @Test
-    void shouldReplaceARegularFileAndLeaveNothingBeside() throws IOException {
+    void shouldReplaceRegularFileWithoutLeavingTempFiles() throws IOException {
         final Path file = Files.writeString(temp.resolve("page.html"), "something longer");
         OutputFile.write(file, "new");
         assertThat(file).hasContent("new");
-        assertThat(names()).containsExactly("page.html");
+        assertThat(fileNames()).containsExactly("page.html");
     }
 
     @Test
-    void shouldWriteWhereALinkLeads() throws IOException {
-        final Path folder = Files.createDirectory(temp.resolve("folder"));
-        final Path target = Files.writeString(folder.resolve("target.html"), "something longer");
+    void shouldFollowSymbolicLink() throws IOException {
+        final Path directory = Files.createDirectory(temp.resolve("folder"));
+        final Path target = Files.writeString(directory.resolve("target.html"), "something longer");
         final Path link = Files.createSymbolicLink(temp.resolve("link.html"), Path.of("folder/target.html"));
         OutputFile.write(link, "new");
         assertThat(link).isSymbolicLink();
@@ -40,26 +40,26 @@ class OutputFileTest {
         OutputFile.write(link, "newest");
         assertThat(link).isSymbolicLink();
         assertThat(target).hasContent("newest");
-        assertThat(names()).containsExactly("folder", "link.html");
+        assertThat(fileNames()).containsExactly("folder", "link.html");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void shouldWriteIntoADevice() throws IOException {
-        // By a link: if it were replaced, the device would still be there.
+        // Use a link, so that a faulty implementation replaces the link and not the device.
         final Path link = Files.createSymbolicLink(temp.resolve("nothing"), Path.of("/dev/null"));
         OutputFile.write(link, "text");
         OutputFile.publish(Files.writeString(temp.resolve("aside"), "text"), link);
         assertThat(link).isSymbolicLink();
-        assertThat(names()).containsExactly("nothing");
+        assertThat(fileNames()).containsExactly("nothing");
         final Path full = Files.createSymbolicLink(temp.resolve("full"), Path.of("/dev/full"));
         assertThatThrownBy(() -> OutputFile.write(full, "text")).isInstanceOf(IOException.class);
         assertThat(Files.exists(full, LinkOption.NOFOLLOW_LINKS)).isTrue();
     }
 
-    private Stream<String> names() throws IOException {
-        try (Stream<Path> inside = Files.list(temp)) {
-            return inside.map(file -> file.getFileName().toString()).sorted().toList().stream();
+    private Stream<String> fileNames() throws IOException {
+        try (Stream<Path> entries = Files.list(temp)) {
+            return entries.map(file -> file.getFileName().toString()).sorted().toList().stream();
         }
     }
 }

@@ -2,29 +2,27 @@ package io.fizeau.results.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.results.document.Document.Fact;
-import io.fizeau.results.document.Document.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OutputFormatTest {
-    private static final Answer ANSWER = new Answer() {
+    private static final CommandOutput RESULT = new CommandOutput() {
         @Override
-        public Document document(final boolean isShort) {
-            final Grid grid = new Grid(Grid.Column.left("name"), Grid.Column.right("time"));
+        public Document document(final boolean isAbridged) {
+            final Grid grid = new Grid(GridColumn.left("name"), GridColumn.right("time"));
             grid.add(List.of("a|b", "8.30 us"));
-            if (!isShort) {
+            if (!isAbridged) {
                 grid.add(List.of("more\u001b[31m", "1 s"));
             }
             return new Document(
                     40,
                     "A title",
-                    List.of(new Fact("machine", "two processors and a rather long description")),
-                    List.of(new Table("Times", grid, List.of(new Fact("highest", "10k/s")))),
+                    List.of(new LabeledText("machine", "two processors and a rather long description")),
+                    List.of(new DocumentTable("Times", grid, List.of(new LabeledText("highest", "10k/s")))),
                     List.of("[1] a note"),
                     List.of(
-                            new Fact("next", "first"),
-                            new Fact("next", "./fizeau run --rounds 20 --transports tcp-nio")));
+                            new LabeledText("next", "first"),
+                            new LabeledText("next", "./fizeau run --rounds 20 --transports tcp-nio")));
         }
 
         @Override
@@ -33,8 +31,8 @@ class OutputFormatTest {
         }
 
         @Override
-        public Records records() {
-            return new Records(
+        public CsvRecords records() {
+            return new CsvRecords(
                     "name,time_ns,note",
                     List.of(new Fields().with("time_ns", 8300).with("name", "a,b")));
         }
@@ -42,7 +40,7 @@ class OutputFormatTest {
 
     @Test
     void shouldWrapTextAndKeepCommandsOnOneLine() {
-        assertThat(OutputFormat.TEXT.write(ANSWER, true)).isEqualTo("""
+        assertThat(OutputFormat.TEXT.write(RESULT, true)).isEqualTo("""
                         A title
                         machine   two processors and a rather
                                   long description
@@ -59,8 +57,8 @@ class OutputFormatTest {
     }
 
     @Test
-    void shouldWriteMarkdownInFullAndEscapeItsMarks() {
-        assertThat(OutputFormat.MARKDOWN.write(ANSWER, true))
+    void shouldWriteCompleteMarkdownAndEscapeSpecialCharacters() {
+        assertThat(OutputFormat.MARKDOWN.write(RESULT, true))
                 .contains("| name | time |\n| :-- | --: |\n| a\\|b | 8.30 us |\n| more")
                 .contains("- machine: two processors and a rather long description\n")
                 .doesNotContain("\u001b");
@@ -68,12 +66,12 @@ class OutputFormatTest {
 
     @Test
     void shouldWriteCsvInTheOrderOfTheHeader() {
-        assertThat(OutputFormat.CSV.write(ANSWER, true)).isEqualTo("name,time_ns,note\r\n\"a,b\",8300,\r\n");
+        assertThat(OutputFormat.CSV.write(RESULT, true)).isEqualTo("name,time_ns,note\r\n\"a,b\",8300,\r\n");
     }
 
     @Test
     void shouldWriteJsonThatEndsInALineBreak() {
-        assertThat(OutputFormat.JSON.write(ANSWER, true))
+        assertThat(OutputFormat.JSON.write(RESULT, true))
                 .isEqualToIgnoringWhitespace("{\"name\": \"a|b\", \"timeNs\": 8300}")
                 .endsWith("}\n");
     }

@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * Makes up run folders as {@code fizeau run} leaves them, of any size and with a known truth, for tests and benchmarks of what reads
- * them. A row is a closed round trip; each of its forks has a median of its own, around which JMH's samples lie in its own layout,
- * about 100 kB a file. The same seed gives the same run. One thread.
+ * Generates synthetic run folders of any size with known ground truth, in the layout of {@code fizeau run}. Each row is
+ * a closed-loop round trip. Each fork has its own median and a JMH result file of about 100 kB. Deterministic for a
+ * given seed. Not thread-safe.
  */
 public final class RunGenerator {
     private static final String BENCHMARK = "io.fizeau.bench.suite.RoundTripBenchmark.closed";
@@ -48,32 +48,32 @@ public final class RunGenerator {
         this.seed = seed;
     }
 
-    /** How many rows; transports first, then sizes. */
+    /** Sets the number of rows. Rows vary the transport first, then the message size. */
     public RunGenerator rows(final int count) {
         rows = count;
         return this;
     }
 
-    /** How many forks a row, which is the number of rounds. */
+    /** Sets the number of forks per row, which equals the number of rounds. */
     public RunGenerator forks(final int count) {
         forks = count;
         return this;
     }
 
-    /** The standard deviation of the logarithm between forks, and what the forks of a round share. */
-    public RunGenerator spread(final double ofForks, final double ofRounds) {
-        forkSd = ofForks;
-        roundSd = ofRounds;
+    /** Sets the log-scale standard deviations of the per-fork noise and of the round effect. */
+    public RunGenerator spread(final double forkLogSd, final double roundLogSd) {
+        forkSd = forkLogSd;
+        roundSd = roundLogSd;
         return this;
     }
 
-    /** How many times slower it is than with 1. */
-    public RunGenerator ratio(final double times) {
-        ratio = times;
+    /** Sets the slowdown factor. */
+    public RunGenerator ratio(final double slowdown) {
+        ratio = slowdown;
         return this;
     }
 
-    /** How many values a histogram has: the size of the files. */
+    /** Sets the number of histogram buckets, which determines the file size. */
     public RunGenerator buckets(final int count) {
         buckets = count;
         return this;
@@ -84,53 +84,51 @@ public final class RunGenerator {
         return this;
     }
 
-    public RunGenerator start(final Instant at) {
-        start = at;
+    public RunGenerator start(final Instant instant) {
+        start = instant;
         return this;
     }
 
-    /**
-     * Writes a run folder.
-     *
-     * @param folder to be made.
-     * @return the folder.
-     */
+    /** Creates the run folder and returns its path. */
     public Path write(final Path folder) {
         return write(folder, "", "", new Random(seed), new Random(seed + 1));
     }
 
     /**
-     * Writes the two sides of an interleaved run: they share the episodes of their rounds and differ by the ratio.
+     * Writes both sides of an interleaved run. They share the round effects and differ by the ratio.
      *
-     * @param parent of both folders.
-     * @return the base and the candidate.
+     * @return the run folders of the base and the candidate.
      */
     public List<Path> writePair(final Path parent) {
         final Path base = parent.resolve("20260102T030405Z-" + label + "-base");
         final Path candidate = parent.resolve("20260102T030405Z-" + label + "-candidate");
-        final double asked = ratio;
+        final double candidateRatio = ratio;
         ratio = 1;
         write(base, "base", candidate.getFileName().toString(), new Random(seed), new Random(seed + 1));
-        ratio = asked;
+        ratio = candidateRatio;
         write(candidate, "candidate", base.getFileName().toString(), new Random(seed), new Random(seed + 2));
         return List.of(base, candidate);
     }
 
     private Path write(
-            final Path folder, final String side, final String other, final Random shared, final Random own) {
+            final Path folder,
+            final String side,
+            final String other,
+            final Random roundRandom,
+            final Random forkRandom) {
         try {
             Files.createDirectories(folder.resolve("jmh"));
             final ObjectNode manifest = manifest(side, other);
             final ObjectNode noise = JSON.createObjectNode().put("schema", "fizeau.noise/1");
             int index = 0;
             for (int round = 0; round < forks; round++) {
-                final double episode = Math.exp(roundSd * shared.nextGaussian());
+                final double roundEffect = Math.exp(roundSd * roundRandom.nextGaussian());
                 for (int row = 0; row < rows; row++) {
                     final double medianNs =
-                            (5_000 + 500.0 * row) * ratio * episode * Math.exp(forkSd * own.nextGaussian());
+                            (5_000 + 500.0 * row) * ratio * roundEffect * Math.exp(forkSd * forkRandom.nextGaussian());
                     final ObjectNode params = params(row);
                     final String file = String.format(Locale.ROOT, "jmh/%03d.json", index);
-                    Files.writeString(folder.resolve(file), jmh(params, medianNs, own));
+                    Files.writeString(folder.resolve(file), jmh(params, medianNs, forkRandom));
                     manifest.withArray("forks")
                             .addObject()
                             .put("index", index)
@@ -191,11 +189,11 @@ public final class RunGenerator {
             transport.put("spec", spec).put("name", spec.replaceFirst("[?+].*", ""));
             GUARANTEES.forEach(transport.putArray("guarantees")::add);
             transport
-                    .put("regime", "spinning")
-                    .put("competes", true)
+                    .put("waitStrategy", "spinning")
+                    .put("crossProcess", true)
                     .put("available", true)
                     .put("reason", "");
-            transport.putObject("kit").put("verdict", "PASSED").put("detail", "");
+            transport.putObject("tck").put("verdict", "PASSED").put("detail", "");
         }
         if (!side.isEmpty()) {
             manifest.putObject("interleaved")
@@ -229,7 +227,7 @@ public final class RunGenerator {
         }
     }
 
-    /** In the layout of JMH's own writer: a line for each pair of the histogram, deeply indented. */
+    /** Returns a result in the layout of JMH's JSON writer, with one deeply indented line per histogram bucket. */
     private String jmh(final ObjectNode params, final double medianNs, final Random random) {
         final StringBuilder json = new StringBuilder(64 * ITERATIONS * buckets);
         json.append("[\n    {\n        \"jmhVersion\" : \"1.37\",\n        \"benchmark\" : \"")
@@ -262,7 +260,7 @@ public final class RunGenerator {
         return json.toString();
     }
 
-    /** Log-normal, standard deviation 10 %, 20 000 samples, as many values as asked for within three of it. */
+    /** Appends a log-normal histogram of 20,000 samples with a standard deviation of 10%, truncated at three sigma. */
     private void histogram(final StringBuilder json, final double medianNs, final Random random) {
         for (int bucket = 0; bucket < buckets; bucket++) {
             final double z = -3 + 6.0 * (bucket + 0.5) / buckets;
@@ -288,9 +286,9 @@ public final class RunGenerator {
     }
 
     /**
-     * Writes the two sides of an interleaved run.
+     * Writes both sides of an interleaved run.
      *
-     * @param args the parent folder, rows, forks a row, and how many times slower the candidate is.
+     * @param args the parent directory, the number of rows, the forks per row, and the candidate's slowdown factor.
      */
     public static void main(final String[] args) {
         new RunGenerator(1)

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.history.Histories.HistoryOptions;
-import io.fizeau.results.history.History.ChangePoint;
-import io.fizeau.results.history.History.HistoryPoint;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.ShortNames;
-import io.fizeau.results.stats.EDivisive.ChangeSettings;
+import io.fizeau.results.stats.ChangeDetectionSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +34,7 @@ class HistoriesTest {
     private Path temp;
 
     @Test
-    void shouldOrderRunsByTheirStartWhateverTheOrderTheyAreGivenIn() {
+    void shouldOrderRunsByStartTime() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 9; day++) {
             runs.add(run(day, 8_000 + day));
@@ -50,11 +47,11 @@ class HistoriesTest {
         assertThat(history.points().get(4).value().forks().median()).isEqualTo(8_005);
         assertThat(history.points().get(4).value().forks().count()).isEqualTo(2);
         assertThat(history.points().get(4).commit()).isEqualTo("0123456789abcdef");
-        assertThat(history.measure().unit()).isEqualTo("ns");
+        assertThat(history.rowMetric().unit()).isEqualTo("ns");
     }
 
     @Test
-    void shouldFindWhereTheLevelChanged() {
+    void shouldDetectLevelShift() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 20; day++) {
             runs.add(run(day, (day <= 12 ? 8_000 : 9_000) + day % 3 * 10));
@@ -69,26 +66,26 @@ class HistoriesTest {
     }
 
     @Test
-    void shouldShowAnInvalidRunAndLeaveItOutOfTheSeries() {
+    void shouldShowInvalidRunButExcludeItFromDetection() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 16; day++) {
-            final boolean isSound = day != 8;
-            final RunFolderBuilder builder = builder(day, isSound ? (day <= 8 ? 8_000 : 9_000) + day % 3 * 10 : 90_000);
+            final boolean isValid = day != 8;
+            final RunFolderBuilder builder = builder(day, isValid ? (day <= 8 ? 8_000 : 9_000) + day % 3 * 10 : 90_000);
             runs.add(RunReader.read(
-                    isSound
+                    isValid
                             ? builder.write()
-                            : builder.kit(0, "FAILED", "it lost one").write()));
+                            : builder.tck(0, "FAILED", "it lost one").write()));
         }
         final History history = only(histories(runs, P50));
         assertThat(history.points().get(7).validity().reasons())
                 .containsExactly("conformance tests failed: it lost one");
-        assertThat(history.points().get(7).counts()).isFalse();
+        assertThat(history.points().get(7).isUsable()).isFalse();
         assertThat(history.changes()).extracting(ChangePoint::point).containsExactly(8);
         assertThat(history.changes().get(0).before()).isCloseTo(8_010, within(1e-6));
     }
 
     @Test
-    void shouldMarkAnotherMachineAndSayThatAChangeCoincidesWithIt() {
+    void shouldReportHostChangeThatCoincidesWithChangePoint() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 20; day++) {
             final RunFolderBuilder builder = builder(day, (day <= 10 ? 8_000 : 9_000) + day % 3 * 10);
@@ -105,23 +102,23 @@ class HistoriesTest {
     }
 
     @Test
-    void shouldSayThatTheMachineItselfBecameSlower() {
+    void shouldReportShiftOfBaselineRtt() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 20; day++) {
             final RunFolderBuilder builder = builder(day, (day <= 10 ? 8_000 : 9_000) + day % 3 * 10);
-            final double floorNs = (day <= 9 ? 3_500 : 4_000) + day % 4;
+            final double baselineRttNs = (day <= 9 ? 3_500 : 4_000) + day % 4;
             builder.manifest()
                     .withObject("/probes")
-                    .put("unixSocketRttNsBefore", floorNs)
-                    .put("unixSocketRttNsAfter", floorNs);
+                    .put("unixSocketRttNsBefore", baselineRttNs)
+                    .put("unixSocketRttNsAfter", baselineRttNs);
             runs.add(RunReader.read(builder.write()));
         }
         assertThat(only(histories(runs, P50)).changes().get(0).machineChanges())
-                .containsExactly("round trip over a Unix socket: 3.50 us to 4.00 us");
+                .containsExactly("Unix socket RTT: 3.50 us to 4.00 us");
     }
 
     @Test
-    void shouldNotBlameAMachineThatChangedLongBefore() {
+    void shouldIgnoreHostChangeLongBeforeChangePoint() {
         final List<Run> runs = new ArrayList<>();
         for (int day = 1; day <= 20; day++) {
             final RunFolderBuilder builder = builder(day, (day <= 12 ? 8_000 : 9_000) + day % 3 * 10);
@@ -135,7 +132,7 @@ class HistoriesTest {
     }
 
     @Test
-    void shouldNameARunWhoseRowLacksTheMeasure() {
+    void shouldReportRunThatLacksTheMetric() {
         final RunFolderBuilder without =
                 new RunFolderBuilder(temp.resolve("r2")).transport("tcp-nio", "spinning", "reliable");
         without.manifest().put("startedAt", "2026-01-02T00:00:00Z");
@@ -151,17 +148,16 @@ class HistoriesTest {
         assertThat(only(histories).points()).hasSize(1);
         assertThat(histories.notices())
                 .containsExactly("r2: no fork of RoundTripBenchmark.closed messageBytes=32 transport=tcp-nio has"
-                        + " gc.alloc.rate.norm; the run is missing in its history");
+                        + " gc.alloc.rate.norm; the run is excluded from its history");
     }
 
     @Test
-    void shouldCountARunOnceAndNameItsCopy() {
+    void shouldCountDuplicateRunOnce() {
         final Run run = run(1, 8_000);
         final Run copy = new Run(temp.resolve("copy"), run.files(), run.manifest(), true, run.rows(), List.of());
         final Histories histories = histories(List.of(run, copy), P50);
         assertThat(only(histories).points()).hasSize(1);
-        assertThat(histories.notices())
-                .containsExactly(temp.resolve("copy") + ": is a run that is here already; it counts once");
+        assertThat(histories.notices()).containsExactly(temp.resolve("copy") + ": duplicate run; it is counted once");
         assertThat(histories.problems()).isEmpty();
     }
 
@@ -191,7 +187,7 @@ class HistoriesTest {
     }
 
     @Test
-    void shouldChooseRows() {
+    void shouldFilterRows() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve("many"))
                 .transport("tcp-nio", "spinning")
                 .transport("tcp-nio?wait=select", "blocking")
@@ -216,15 +212,15 @@ class HistoriesTest {
                         .rows())
                 .hasSize(3);
         assertThat(histories(runs, options("", "tcp", Map.of(), "")).problems().get(0))
-                .startsWith("no row is meant by the options; there are: RoundTripBenchmark.closed aeron-udp,");
+                .startsWith("no row matches the options; available: RoundTripBenchmark.closed aeron-udp,");
         assertThat(histories(runs, HistoryOptions.of("p98")).problems().get(0))
-                .startsWith("no row has a metric p98; there are: p50, ");
+                .startsWith("no row has the metric p98; available: p50, ");
         assertThat(histories(runs, options("", "", Map.of(), "other")).problems())
-                .containsExactly("no run with the label other is there");
+                .containsExactly("no run with the label other was found");
     }
 
     @Test
-    void shouldKeepTheGivenOrderOfRunsThatDoNotSayWhenTheyBegan() {
+    void shouldKeepInputOrderOfRunsWithoutStartTime() {
         final List<Run> runs = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             final RunFolderBuilder builder = builder(3 - i, 8_000 + i);
@@ -237,19 +233,24 @@ class HistoriesTest {
         runs.add(run(9, 8_000));
         final Histories mixed = histories(runs, P50);
         assertThat(only(mixed).points()).extracting(HistoryPoint::run).containsExactly("r9");
-        assertThat(mixed.problems()).contains("r3: does not say when it began, so it has no place among runs that do");
+        assertThat(mixed.problems()).contains("r3: has no start time and cannot be ordered among the other runs");
     }
 
     @Test
-    void shouldSayFromHowManyRunsOnAChangeIsLookedFor() {
-        assertThat(only(histories(List.of(run(1, 8_000)), P50)).remarks())
+    void shouldReportMinRunCountForDetection() {
+        assertThat(only(histories(List.of(run(1, 8_000)), P50)).warnings())
                 .containsExactly("change-point detection needs 8 valid runs");
     }
 
     private static HistoryOptions options(
             final String benchmark, final String transport, final Map<String, String> params, final String label) {
         return new HistoryOptions(
-                label.equals("test") ? "p50" : "", benchmark, transport, params, label, ChangeSettings.STANDARD);
+                label.equals("test") ? "p50" : "",
+                benchmark,
+                transport,
+                params,
+                label,
+                ChangeDetectionSettings.DEFAULT);
     }
 
     @Test
@@ -313,12 +314,15 @@ class HistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"clients, balancing:mean p99", "failover, failover:gap", "codecs, codec:whole codec:encode codec:decode"
+    @CsvSource({
+        "clients, balancing:mean p99",
+        "failover, failover:gap",
+        "codecs, codec:roundTrip codec:encode codec:decode"
     })
     void shouldFollowThePrimaryMetricsOfTheSuite(final String name, final String metrics) {
         final Run run = RunReader.read(Path.of("reference", name + ".zip"));
         assertThat(histories(List.of(run), HistoryOptions.of("")).rows().stream()
-                        .map(history -> history.measure().name())
+                        .map(history -> history.rowMetric().name())
                         .distinct())
                 .containsExactly(metrics.split(" ", -1));
     }

@@ -22,7 +22,7 @@ class ForkMetricsTest {
     }
 
     @Test
-    void shouldGiveAPercentileOnlyWhenTenSamplesLieBeyondIt() {
+    void shouldRequireTenSamplesBeyondPercentile() {
         assertThat(ForkMetrics.percentileNs(
                         only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 989], [500, 10]]")), 99))
                 .isNaN();
@@ -41,14 +41,14 @@ class ForkMetricsTest {
     }
 
     @Test
-    void shouldHaveNoSecondaryMetricThatWasNotMeasured() {
+    void shouldReturnNaNForMissingSecondaryResult() {
         final ForkResult fork = withUnit("ns/op");
         assertThat(ForkMetrics.secondary(fork, ForkMetrics.CLIENT_ALLOCATION)).isNaN();
         assertThat(ForkMetrics.clientAllocation(fork)).isNaN();
     }
 
     @Test
-    void shouldTakeTheBytesOfTheClientsThreadsBeforeThoseOfTheWholeJvm() {
+    void shouldPreferClientThreadAllocationToJvmAllocation() {
         final String whole =
                 "\"gc.alloc.rate.norm\": {\"score\": 1500, \"scoreUnit\": \"B/op\", \"rawData\": [[1500]]}";
         final String threads = "\"client:alloc.norm\": {\"score\": 0.5, \"scoreUnit\": \"B/op\", \"rawData\": [[0.5]]}";

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.HistogramLogFixture;
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.metric.PercentileCurves.ForkCurve;
-import io.fizeau.results.metric.PercentileCurves.Point;
-import io.fizeau.results.metric.PercentileCurves.RowCurves;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
@@ -29,7 +26,7 @@ class PercentileCurvesTest {
     private Path folder = Path.of("");
 
     @Test
-    void shouldMergeTheIntervalsOfALogAndSayWhatEnoughMessagesStandBehind() throws IOException {
+    void shouldMergeLogIntervalsAndMarkUncertainPercentiles() throws IOException {
         twoForks();
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, NEXT_THOUSAND);
 
@@ -37,21 +34,21 @@ class PercentileCurvesTest {
 
         assertThat(curve.latency()).isEqualTo("service");
         assertThat(curve.count()).isEqualTo(2_000);
-        assertThat(curve.points()).hasSize(PercentileCurves.GRID.size() + 1);
+        assertThat(curve.points()).hasSize(PercentileCurves.PERCENTILES.size() + 1);
         assertThat(curve.points().stream().filter(point -> !point.isUncertain()))
-                .extracting(Point::percentile)
+                .extracting(CurvePoint::percentile)
                 .containsExactly(0.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 95.0, 99.0, 99.5, 100.0);
         assertThat(value(curve, 50)).isCloseTo(1_000, within(1.0));
         assertThat(value(curve, 99)).isCloseTo(1_980, within(1.0));
         assertThat(value(curve, 100)).isCloseTo(2_000, within(1.0));
         assertThat(curve.points())
-                .extracting(Point::beyond)
+                .extracting(CurvePoint::tailCount)
                 .contains(1_000L, 200L, 20L, 10L)
                 .endsWith(0L);
     }
 
     @Test
-    void shouldTakeTheSamplesOfJmhWhereThereIsNoLog() {
+    void shouldFallBackToJmhSamplesWithoutLog() {
         new RunFolderBuilder(folder)
                 .transport("tcp-nio", "spinning")
                 .closed(0, "tcp-nio", 1_000)
@@ -68,13 +65,13 @@ class PercentileCurvesTest {
     }
 
     @Test
-    void shouldOrderTheLatenciesAndReadOnlyThoseAskedFor() throws IOException {
+    void shouldOrderLatenciesAndApplyFilter() throws IOException {
         twoForks();
-        HistogramLogFixture.write(folder, 0, "hit.known", RunFolderBuilder.CLOSED, THOUSAND);
+        HistogramLogFixture.write(folder, 0, "affected.traced", RunFolderBuilder.CLOSED, THOUSAND);
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
         HistogramLogFixture.write(folder, 0, "response", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
 
-        assertThat(curves()).extracting(ForkCurve::latency).startsWith("response", "service", "hit.known");
+        assertThat(curves()).extracting(ForkCurve::latency).startsWith("response", "service", "affected.traced");
         final Run run = RunReader.read(folder);
         assertThat(PercentileCurves.read(run, run.rows().get(0), "service"::equals)
                         .curves())
@@ -83,7 +80,7 @@ class PercentileCurvesTest {
     }
 
     @Test
-    void shouldNameALogThatIsCutShortWhereverTheCutIsAndReadTheRest() throws IOException {
+    void shouldReportLogTruncatedAtAnyOffsetAndReadTheOthers() throws IOException {
         twoForks();
         HistogramLogFixture.write(folder, 1, "service", RunFolderBuilder.CLOSED, THOUSAND, NEXT_THOUSAND);
         final byte[] whole = Files.readAllBytes(
@@ -107,7 +104,7 @@ class PercentileCurvesTest {
     }
 
     @Test
-    void shouldNameALogWithADamagedInterval() throws IOException {
+    void shouldReportLogWithCorruptInterval() throws IOException {
         twoForks();
         final Path log =
                 HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, NEXT_THOUSAND);
@@ -120,7 +117,7 @@ class PercentileCurvesTest {
     }
 
     @Test
-    void shouldRefuseALogOfAnotherBenchmark() throws IOException {
+    void shouldRejectLogOfAnotherBenchmark() throws IOException {
         twoForks();
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.ONE_WAY, THOUSAND, NEXT_THOUSAND);
         final Run run = RunReader.read(folder);
@@ -129,7 +126,7 @@ class PercentileCurvesTest {
                         .problems())
                 .singleElement()
                 .asString()
-                .contains("is of another benchmark than its fork");
+                .contains("belongs to a different benchmark than its fork");
     }
 
     private void twoForks() {
@@ -149,7 +146,7 @@ class PercentileCurvesTest {
     private static double value(final ForkCurve curve, final double percentile) {
         return curve.points().stream()
                 .filter(point -> point.percentile() == percentile)
-                .mapToDouble(Point::valueNs)
+                .mapToDouble(CurvePoint::valueNs)
                 .findFirst()
                 .orElseThrow();
     }

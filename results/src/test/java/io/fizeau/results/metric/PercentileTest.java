@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PercentileTest {
-    private static final Percentile P99 = new Percentile(Percentile.CLOSED, "p99");
+    private static final Percentile P99 = new Percentile(Percentile.CLOSED_LOOP, "p99");
 
     @TempDir
     private Path temp;
 
     @Test
-    void shouldBeCertainWhereTenSamplesLieBeyond() {
+    void shouldBeCertainWithTenTailSamples() {
         final ForkResult fork = only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 989], [500, 11]]"));
         assertThat(P99.applyAsDouble(fork)).isEqualTo(500);
         assertThat(P99.isUncertain(fork)).isFalse();
     }
 
     @Test
-    void shouldBeTheObservedPercentileOfFewerSamplesAndUncertain() {
+    void shouldBeUncertainWithFewerTailSamples() {
         final ForkResult fork =
                 only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 196], [500, 3], [900, 1]]"));
         assertThat(P99.applyAsDouble(fork)).isEqualTo(500);
@@ -36,14 +36,14 @@ class PercentileTest {
     }
 
     @Test
-    void shouldBeTheLargestBelowAHundredSamples() {
+    void shouldEqualMaxBelowOneHundredSamples() {
         final ForkResult fork = only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 98], [900, 1]]"));
         assertThat(P99.applyAsDouble(fork)).isEqualTo(900);
         assertThat(P99.isUncertain(fork)).isTrue();
     }
 
     @Test
-    void shouldTakeAllMessagesOfTheLogBeforeTheLargest() throws IOException {
+    void shouldPreferHistogramLogToMax() throws IOException {
         final RunFolderBuilder run = new RunFolderBuilder(temp)
                 .overLink(0, "Any.open", Map.of(), Map.of("response:p50", 100_000.0, "response:max", 200_000.0));
         final Percentile p99 = new Percentile("response", "p99");
@@ -62,8 +62,8 @@ class PercentileTest {
     }
 
     @Test
-    void shouldBeAbsentWhereNothingWasMeasured() {
-        final ForkResult fork = only(new RunFolderBuilder(temp).oneWay(0, "tcp-nio", "gathered", 1e6));
+    void shouldBeNaNWithoutSamples() {
+        final ForkResult fork = only(new RunFolderBuilder(temp).oneWay(0, "tcp-nio", "batched", 1e6));
         assertThat(P99.applyAsDouble(fork)).isNaN();
         assertThat(P99.isUncertain(fork)).isFalse();
     }

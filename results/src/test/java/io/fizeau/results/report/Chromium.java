@@ -23,16 +23,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A headless Chromium with one page, driven by the DevTools protocol over a WebSocket. Every call ends within a time; closing ends the
- * process and what it started, and nothing else.
+ * A headless Chromium with one page, driven by the DevTools protocol over a WebSocket. Every call has a timeout.
+ * Closing kills only this process and its descendants.
  */
 final class Chromium implements AutoCloseable {
-    private static final long MOST_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Process process;
     private final WebSocket socket;
-    private final Map<Integer, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<JsonNode>> pendingCalls = new ConcurrentHashMap<>();
     private final ConcurrentLinkedQueue<JsonNode> events = new ConcurrentLinkedQueue<>();
     private String session = "";
     private int lastId;
@@ -41,23 +41,23 @@ final class Chromium implements AutoCloseable {
         this.process = process;
         this.socket = HttpClient.newHttpClient()
                 .newWebSocketBuilder()
-                .buildAsync(URI.create(url), new Messages())
-                .get(MOST_SECONDS, TimeUnit.SECONDS);
+                .buildAsync(URI.create(url), new MessageListener())
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** The program on the path, empty if there is none. */
-    static Optional<Path> program() {
+    /** Returns the executable on the PATH, if any. */
+    static Optional<Path> findExecutable() {
         return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .flatMap(folder -> List.of("chromium", "chromium-browser", "google-chrome").stream()
-                        .map(name -> Path.of(folder, name)))
+                .flatMap(directory -> List.of("chromium", "chromium-browser", "google-chrome").stream()
+                        .map(name -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
 
-    /** Starts one with a profile of its own and an empty page. */
-    static Chromium start(final Path program, final Path profile) throws Exception {
+    /** Starts a browser with a private profile and a blank page. */
+    static Chromium start(final Path executable, final Path profile) throws Exception {
         final ProcessBuilder builder = new ProcessBuilder(
-                        program.toString(),
+                        executable.toString(),
                         "--headless=new",
                         "--no-sandbox",
                         "--disable-gpu",
@@ -67,12 +67,12 @@ final class Chromium implements AutoCloseable {
                         "--user-data-dir=" + profile,
                         "about:blank")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        // What it leaves behind when it is killed lies where the test cleans up.
+        // Keep its temporary files in a directory that the test deletes.
         builder.environment().put("TMPDIR", Files.createDirectories(profile).toString());
         final Process process = builder.start();
         try {
             final String url =
-                    CompletableFuture.supplyAsync(() -> debuggerUrl(process)).get(MOST_SECONDS, TimeUnit.SECONDS);
+                    CompletableFuture.supplyAsync(() -> debuggerUrl(process)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             final Chromium chromium = new Chromium(process, url);
             final String target = chromium.call("Target.createTarget", Map.of("url", "about:blank"))
                     .path("targetId")
@@ -85,20 +85,20 @@ final class Chromium implements AutoCloseable {
             }
             return chromium;
         } catch (final Exception e) {
-            end(process);
+            kill(process);
             throw e;
         }
     }
 
     private static String debuggerUrl(final Process process) {
         final BufferedReader lines = process.errorReader();
-        final String sign = "DevTools listening on ";
+        final String prefix = "DevTools listening on ";
         final String url = lines.lines()
-                .filter(line -> line.startsWith(sign))
-                .map(line -> line.substring(sign.length()))
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("chromium ended without a debugger"));
-        // What it says from now on is read, so that it never waits for a reader.
+        // Drain stderr, so that the browser never blocks on a full pipe.
         final Thread drain = new Thread(() -> lines.lines().forEach(line -> {}), "chromium-stderr");
         drain.setDaemon(true);
         drain.start();
@@ -108,28 +108,28 @@ final class Chromium implements AutoCloseable {
     /** Calls a method and waits for its result. */
     JsonNode call(final String method, final Map<String, Object> params) throws Exception {
         final int id = ++lastId;
-        final CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-        calls.put(id, answer);
+        final CompletableFuture<JsonNode> responseFuture = new CompletableFuture<>();
+        pendingCalls.put(id, responseFuture);
         final ObjectNode message = JSON.createObjectNode().put("id", id).put("method", method);
         message.set("params", JSON.valueToTree(params));
         if (!session.isEmpty()) {
             message.put("sessionId", session);
         }
-        socket.sendText(message.toString(), true).get(MOST_SECONDS, TimeUnit.SECONDS);
-        final JsonNode answered = answer.get(MOST_SECONDS, TimeUnit.SECONDS);
-        if (answered.has("error")) {
-            throw new IllegalStateException(method + ": " + answered.get("error"));
+        socket.sendText(message.toString(), true).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        final JsonNode response = responseFuture.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (response.has("error")) {
+            throw new IllegalStateException(method + ": " + response.get("error"));
         }
-        return answered.path("result");
+        return response.path("result");
     }
 
-    /** Opens a file and waits until it is there. */
+    /** Opens a file and waits until it has loaded. */
     void open(final Path file) throws Exception {
         call("Page.navigate", Map.of("url", file.toUri().toString()));
         await("document.readyState === 'complete' && !!window.fizeau");
     }
 
-    /** The value of an expression in the page. */
+    /** Evaluates an expression in the page. */
     JsonNode eval(final String script) throws Exception {
         final JsonNode result =
                 call("Runtime.evaluate", Map.of("expression", script, "returnByValue", true, "awaitPromise", true));
@@ -139,18 +139,18 @@ final class Chromium implements AutoCloseable {
         return result.path("result").path("value");
     }
 
-    /** Waits until an expression is true; fails after a while. */
+    /** Waits until an expression is true or the timeout expires. */
     void await(final String script) throws Exception {
-        final long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MOST_SECONDS);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!eval("new Promise(done => requestAnimationFrame(() => setTimeout(() => done(!!(" + script + ")), 20)))")
                 .asBoolean()) {
-            if (System.nanoTime() > end) {
+            if (System.nanoTime() > deadlineNs) {
                 throw new IllegalStateException("never true: " + script);
             }
         }
     }
 
-    /** Everything that the page told of itself since it was there: requests, logs, exceptions. */
+    /** Returns all events of a DevTools method received so far. */
     List<JsonNode> events(final String method) {
         return events.stream()
                 .filter(event -> event.path("method").asText().equals(method))
@@ -160,40 +160,40 @@ final class Chromium implements AutoCloseable {
     @Override
     public void close() {
         socket.abort();
-        end(process);
+        kill(process);
     }
 
-    /** Waits until all of them are gone, so that nothing writes into the profile any more. */
-    private static void end(final Process process) {
+    /** Kills the process tree and waits for its exit, so that nothing writes to the profile afterwards. */
+    private static void kill(final Process process) {
         final List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList();
         all.forEach(ProcessHandle::destroyForcibly);
-        all.forEach(
-                each -> each.onExit().orTimeout(MOST_SECONDS, TimeUnit.SECONDS).join());
+        all.forEach(each ->
+                each.onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join());
     }
 
-    private final class Messages implements WebSocket.Listener {
+    private final class MessageListener implements WebSocket.Listener {
         private final StringBuilder parts = new StringBuilder();
 
         @Override
-        public CompletionStage<?> onText(final WebSocket from, final CharSequence data, final boolean last) {
+        public CompletionStage<?> onText(final WebSocket webSocket, final CharSequence data, final boolean last) {
             parts.append(data);
             if (last) {
                 try {
                     final JsonNode message = JSON.readTree(parts.toString());
                     final CompletableFuture<JsonNode> call =
-                            calls.remove(message.path("id").asInt(-1));
+                            pendingCalls.remove(message.path("id").asInt(-1));
                     if (call == null) {
                         events.add(message);
                     } else {
                         call.complete(message);
                     }
                 } catch (final IOException e) {
-                    calls.values().forEach(call -> call.completeExceptionally(e));
+                    pendingCalls.values().forEach(call -> call.completeExceptionally(e));
                 }
                 parts.setLength(0);
             }
-            from.request(1);
+            webSocket.request(1);
             return CompletableFuture.completedStage(null);
         }
     }

@@ -21,8 +21,8 @@ class CurveChartsTest {
                 .isNotEmpty()
                 .allSatisfy(row -> {
                     final Summary table = MetricValue.of(row, Metrics.P99).forks();
-                    final Chart.Mark chart = new CurveCharts()
-                            .marks(run, row, "response", true).stream()
+                    final ChartPoint chart = new CurveCharts()
+                            .points(run, row, "response", true).stream()
                                     .filter(mark -> mark.x() == 99)
                                     .findFirst()
                                     .orElseThrow();

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
 
-/** Run folders that have something of everything a report shows, for tests. */
+/** Creates run folders that exercise the sections of a report. */
 final class ReportFixture {
-    /** A label that would end the script element, and the element that it stands in. */
-    static final String HOSTILE = "x</script><img src=x onerror=\"document.title='broken'\"><!--";
+    /** A label that would break out of the script element if it were not escaped. */
+    static final String XSS_PAYLOAD = "x</script><img src=x onerror=\"document.title='broken'\"><!--";
 
     private static final int MESSAGES = 20_000;
     private static final int ROUNDS = 6;
@@ -20,15 +20,15 @@ final class ReportFixture {
     private ReportFixture() {}
 
     /**
-     * Round trips with logs, an open loop at three rates, goodput with theory, a fork that failed. Times are multiplied by the factor, which
-     * is also the minute of the start.
+     * Creates a run with round trips and their logs, an open loop at three rates, goodput with models, and a failed
+     * fork. The factor scales the latencies and is also the minute of the start time.
      */
-    static Run everything(final Path folder, final double factor) throws IOException {
+    static Run fullRun(final Path folder, final double factor) throws IOException {
         final RunFolderBuilder builder = new RunFolderBuilder(folder)
                 .transport("tcp-nio", "spinning", "reliable")
                 .transport("aeron-udp", "spinning", "reliable")
                 .transport("tcp-nio?wait=select", "blocking", "reliable");
-        builder.manifest().put("label", HOSTILE).put("startedAt", "2026-01-02T03:0" + (int) factor + ":00Z");
+        builder.manifest().put("label", XSS_PAYLOAD).put("startedAt", "2026-01-02T03:0" + (int) factor + ":00Z");
         int fork = 0;
         for (int round = 0; round < ROUNDS; round++) {
             for (final String spec : new String[] {"tcp-nio", "aeron-udp"}) {
@@ -46,14 +46,14 @@ final class ReportFixture {
                     0,
                     "GoodputBenchmark.oneWay",
                     Map.of("transport", "tcp-nio", "impair", "loss=" + loss + ":delay=5ms", "messageBytes", "1024"),
-                    Map.of("goodput", loss.equals("1%") ? 7.1 : 22.4, "theory:mathis", 10.0, "theory:pftk", 9.0));
+                    Map.of("goodput", loss.equals("1%") ? 7.1 : 22.4, "model:mathis", 10.0, "model:pftk", 9.0));
         }
         builder.failed(0, RunFolderBuilder.CLOSED, "tcp-nio?wait=select", "no answer within 5000 ms");
         builder.rounds(ROUNDS, ROUNDS).write();
         return RunReader.read(folder);
     }
 
-    /** A long tail, from a seed. */
+    /** Returns seeded, long-tailed latencies. */
     static long[] latencies(final long seed, final double medianNs) {
         final Random random = new Random(seed);
         final long[] values = new long[MESSAGES];

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.RunComparison.Side;
+import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.ForkEntry;
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The pages in a real browser. Skipped, and said so, where there is no Chromium. */
+/** Tests the reports in a real browser. Skipped if Chromium is not installed. */
 @Timeout(300)
 class ReportInChromiumIT {
-    private static final String FIRST = "fizeau.plots[0]";
+    private static final String FIRST_PLOT = "fizeau.plots[0]";
 
     @TempDir
     private static Path temp = Path.of("");
@@ -45,20 +45,24 @@ class ReportInChromiumIT {
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(
-                Chromium.program().isPresent(),
-                "SKIPPED: there is no chromium, chromium-browser or google-chrome on the PATH to look at the report with");
-        final Run run = ReportFixture.everything(temp.resolve("run"), 1);
-        final Run other = ReportFixture.everything(temp.resolve("other"), 2);
+                Chromium.findExecutable().isPresent(),
+                "SKIPPED: no chromium, chromium-browser or google-chrome on the PATH");
+        final Run run = ReportFixture.fullRun(temp.resolve("run"), 1);
+        final Run other = ReportFixture.fullRun(temp.resolve("other"), 2);
         page = Files.writeString(
                 temp.resolve("report.html"),
                 RunReport.of(RunEvaluation.of(run), List.of(), "test").html());
         comparison = Files.writeString(
                 temp.resolve("comparison.html"),
                 ComparisonReport.of(
-                                RunComparisons.of(Side.of(run), Side.of(other), ComparisonOptions.DEFAULT, false),
+                                RunComparisons.of(
+                                        ComparisonSide.of(run),
+                                        ComparisonSide.of(other),
+                                        ComparisonOptions.DEFAULT,
+                                        false),
                                 "test")
                         .html());
-        browser = List.of(Chromium.start(Chromium.program().orElseThrow(), temp.resolve("profile")));
+        browser = List.of(Chromium.start(Chromium.findExecutable().orElseThrow(), temp.resolve("profile")));
     }
 
     @AfterAll
@@ -68,7 +72,7 @@ class ReportInChromiumIT {
 
     @BeforeEach
     void open() throws Exception {
-        size(1200, 900);
+        setViewport(1200, 900);
         chromium.call("Emulation.setEmulatedMedia", Map.of("media", "", "features", List.of()));
         chromium.open(page);
     }
@@ -119,8 +123,8 @@ class ReportInChromiumIT {
     }
 
     @Test
-    void shouldHideALineWithItsBandByAClickInTheLegendAndBringItBack() throws Exception {
-        final String shown = FIRST + ".u.series.slice(...fizeau.plots[0].own[1]).map(s => s.show)";
+    void shouldToggleSeriesAndBandOnLegendClick() throws Exception {
+        final String shown = FIRST_PLOT + ".u.series.slice(...fizeau.plots[0].own[1]).map(s => s.show)";
         final JsonNode button = chromium.eval(
                 "(() => { const b = document.querySelectorAll('figure')[0]"
                         + ".querySelectorAll('.legend button')[1]; b.scrollIntoView({block: 'center'});"
@@ -130,7 +134,7 @@ class ReportInChromiumIT {
 
         click(button.get(0).asDouble(), button.get(1).asDouble());
         assertThat(chromium.eval(shown)).isNotEmpty().noneMatch(JsonNode::asBoolean);
-        assertThat(chromium.eval(FIRST + ".u.series.slice(...fizeau.plots[0].own[0]).map(s => s.show)"))
+        assertThat(chromium.eval(FIRST_PLOT + ".u.series.slice(...fizeau.plots[0].own[0]).map(s => s.show)"))
                 .isNotEmpty()
                 .allMatch(JsonNode::asBoolean);
 
@@ -139,10 +143,10 @@ class ReportInChromiumIT {
     }
 
     @Test
-    void shouldTellTheValuesUnderThePointerAndByTheArrowKeys() throws Exception {
+    void shouldShowValuesOnHoverAndArrowKeys() throws Exception {
         final JsonNode spot = chromium.eval("(() => { const p = document.querySelector('.plot');"
                 + " p.scrollIntoView({block: 'center'}); const r = p.querySelector('.u-over').getBoundingClientRect();"
-                + " return [r.x + " + FIRST + ".u.valToPos(2, 'x'), r.y + r.height / 2]; })()");
+                + " return [r.x + " + FIRST_PLOT + ".u.valToPos(2, 'x'), r.y + r.height / 2]; })()");
         mouse("mouseMoved", spot.get(0).asDouble(), spot.get(1).asDouble());
 
         chromium.await("document.querySelector('.legend .at').textContent === 'percentile 99 %'");
@@ -158,7 +162,7 @@ class ReportInChromiumIT {
     }
 
     @Test
-    void shouldTellTheSameInATableBelowTheChart() throws Exception {
+    void shouldShowChartDataAsTable() throws Exception {
         chromium.eval("document.querySelector('figure details').open = true");
         chromium.await("document.querySelector('figure details table')");
 
@@ -172,8 +176,8 @@ class ReportInChromiumIT {
     }
 
     @Test
-    void shouldPutPercentilesAsFarApartAsTheirDecades() throws Exception {
-        final JsonNode ticks = chromium.eval("(() => { const u = " + FIRST + ".u; const at = u.axes[0]._splits;"
+    void shouldSpacePercentilesByDecade() throws Exception {
+        final JsonNode ticks = chromium.eval("(() => { const u = " + FIRST_PLOT + ".u; const at = u.axes[0]._splits;"
                 + " return at.map((v, i) => [u.axes[0]._values[i], u.valToPos(v, 'x')]); })()");
 
         assertThat(ticks)
@@ -191,7 +195,7 @@ class ReportInChromiumIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldFitAPhoneWithoutScrollingSideways(final boolean isComparison) throws Exception {
-        size(360, 740);
+        setViewport(360, 740);
         chromium.open(isComparison ? comparison : page);
 
         assertThat(chromium.eval("document.documentElement.scrollWidth").asInt())
@@ -199,19 +203,19 @@ class ReportInChromiumIT {
         chromium.eval("document.querySelectorAll('details').forEach(d => { d.open = true; })");
         assertThat(chromium.eval("document.documentElement.scrollWidth").asInt())
                 .isLessThanOrEqualTo(360);
-        assertThat(chromium.eval(FIRST + ".u.width").asInt()).isBetween(250, 360);
+        assertThat(chromium.eval(FIRST_PLOT + ".u.width").asInt()).isBetween(250, 360);
     }
 
     @Test
-    void shouldTurnDarkWithTheSystem() throws Exception {
-        final String ground = "getComputedStyle(document.documentElement).backgroundColor";
-        assertThat(chromium.eval(ground).asText()).isEqualTo("rgb(255, 255, 255)");
+    void shouldFollowSystemDarkMode() throws Exception {
+        final String background = "getComputedStyle(document.documentElement).backgroundColor";
+        assertThat(chromium.eval(background).asText()).isEqualTo("rgb(255, 255, 255)");
 
         chromium.call(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
 
-        assertThat(chromium.eval(ground).asText()).isEqualTo("rgb(22, 24, 27)");
+        assertThat(chromium.eval(background).asText()).isEqualTo("rgb(22, 24, 27)");
     }
 
     @Test
@@ -226,9 +230,9 @@ class ReportInChromiumIT {
 
         assertThat(new String(pdf, 0, 5, StandardCharsets.US_ASCII)).isEqualTo("%PDF-");
         chromium.eval("dispatchEvent(new Event('beforeprint'))");
-        assertThat(chromium.eval(FIRST + ".u.width").asInt()).isLessThanOrEqualTo(680);
+        assertThat(chromium.eval(FIRST_PLOT + ".u.width").asInt()).isLessThanOrEqualTo(680);
         chromium.eval("dispatchEvent(new Event('afterprint'))");
-        assertThat(chromium.eval(FIRST + ".u.width").asInt()).isGreaterThan(680);
+        assertThat(chromium.eval(FIRST_PLOT + ".u.width").asInt()).isGreaterThan(680);
         chromium.call(
                 "Emulation.setEmulatedMedia",
                 Map.of("media", "print", "features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
@@ -237,7 +241,7 @@ class ReportInChromiumIT {
                 .isEqualTo("rgb(255, 255, 255)");
     }
 
-    private void size(final int width, final int height) throws Exception {
+    private void setViewport(final int width, final int height) throws Exception {
         chromium.call(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));

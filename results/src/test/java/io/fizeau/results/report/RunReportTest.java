@@ -6,11 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.RunComparison.Side;
+import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.report.Chart.Mark;
-import io.fizeau.results.report.RunReport.Report;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
@@ -24,22 +22,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunReportTest {
-    private static final int MOST_BYTES = 500_000;
+    private static final int MAX_BYTES = 500_000;
 
     @TempDir
     private Path temp = Path.of("");
 
     @Test
-    void shouldLetNoBandFallAsThePercentileRises() {
+    void shouldKeepBandsMonotonic() {
         final Run run = RunReader.read(new RunFolderBuilder(temp.resolve("run"))
                 .transport("tcp-nio", "spinning", "reliable")
                 .closed(0, "tcp-nio", "32", "[[8000, 19000], [20000, 900], [50000, 100]]")
                 .closed(1, "tcp-nio", "32", "[[9000, 120], [90000000, 30]]")
                 .write());
 
-        final List<Mark> marks = new CurveCharts().marks(run, run.rows().get(0), "service", true);
+        final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", true);
 
-        assertThat(marks).extracting(Mark::x).contains(99.0, 99.9);
+        assertThat(marks).extracting(ChartPoint::x).contains(99.0, 99.9);
         assertThat(marks).extracting(mark -> mark.y().count()).containsOnly(2);
         assertThat(marks).extracting(mark -> mark.y().min()).isSorted();
         assertThat(marks).extracting(mark -> mark.y().max()).isSorted().endsWith(9e7);
@@ -47,26 +45,26 @@ class RunReportTest {
     }
 
     @Test
-    void shouldShowWhatTheRunHas() throws IOException {
-        final String html = html(ReportFixture.everything(temp.resolve("run"), 1));
+    void shouldIncludeAllSectionsWithData() throws IOException {
+        final String html = html(ReportFixture.fullRun(temp.resolve("run"), 1));
 
         assertThat(titles(html))
                 .containsExactly(
                         "Summary", "Results", "Percentiles", "Load", "Goodput and loss", "Round order", "Manifest");
         assertThat(html)
                 .contains("Round trip, 32 B: percentiles.")
-                .contains("theory: mathis")
-                .contains("why it failed")
+                .contains("model: mathis")
+                .contains("failure reason")
                 .contains("no answer within 5000 ms")
                 .contains("host.cpuModel");
-        assertThat(html.length()).isLessThan(MOST_BYTES);
+        assertThat(html.length()).isLessThan(MAX_BYTES);
     }
 
     @Test
-    void shouldLeaveOutSectionsThatTheRunHasNothingFor() {
+    void shouldOmitSectionsWithoutData() {
         final Path folder = new RunFolderBuilder(temp)
                 .transport("tcp-nio", "spinning")
-                .oneWay(0, "tcp-nio", "gathered", 1e6)
+                .oneWay(0, "tcp-nio", "batched", 1e6)
                 .write();
 
         assertThat(titles(html(RunReader.read(folder))))
@@ -74,8 +72,8 @@ class RunReportTest {
     }
 
     @Test
-    void shouldDrawMedianAndRangeOverForksWithWhatStandsBehindEachPoint() throws IOException {
-        final JsonNode lines = charts(html(ReportFixture.everything(temp.resolve("run"), 1)))
+    void shouldPlotMedianRangeAndTailCount() throws IOException {
+        final JsonNode lines = charts(html(ReportFixture.fullRun(temp.resolve("run"), 1)))
                 .get(0)
                 .path("lines");
 
@@ -90,14 +88,14 @@ class RunReportTest {
             assertThat(mark.get(1).doubleValue())
                     .isLessThanOrEqualTo(mark.get(3).doubleValue());
         }
-        // 20 000 messages a fork: ten are beyond p99.95, two beyond p99.99.
+        // 20,000 messages per fork: ten are beyond p99.95 and two beyond p99.99.
         assertThat(last.get(0).doubleValue()).isEqualTo(99.95);
         assertThat(last.get(5).asText()).isEqualTo("10 beyond");
     }
 
     @Test
     void shouldMarkAnInvalidRowInTheTableAndOnTheChart() throws IOException {
-        ReportFixture.everything(temp.resolve("run"), 1);
+        ReportFixture.fullRun(temp.resolve("run"), 1);
         final Path manifest = temp.resolve("run/manifest.json");
         Files.writeString(manifest, Files.readString(manifest).replaceFirst("PASSED", "FAILED"));
         final String html = html(RunReader.read(temp.resolve("run")));
@@ -109,11 +107,11 @@ class RunReportTest {
     }
 
     @Test
-    void shouldLetNoTextOfTheRunBecomeMarkup() throws IOException {
-        final Path folder = temp.resolve(ReportFixture.HOSTILE.replace("/", ""));
-        ReportFixture.everything(folder, 1);
+    void shouldEscapeAllTextFromTheRun() throws IOException {
+        final Path folder = temp.resolve(ReportFixture.XSS_PAYLOAD.replace("/", ""));
+        ReportFixture.fullRun(folder, 1);
         final Path manifest = folder.resolve("manifest.json");
-        final String hostile = new ObjectMapper().writeValueAsString(ReportFixture.HOSTILE + "@script@");
+        final String hostile = new ObjectMapper().writeValueAsString(ReportFixture.XSS_PAYLOAD + "@script@");
         Files.writeString(manifest, Files.readString(manifest).replace("\"aeron-udp\"", hostile));
         final Path jmh = folder.resolve("jmh/001.json");
         Files.writeString(jmh, Files.readString(jmh).replace("\"aeron-udp\"", hostile));
@@ -124,12 +122,12 @@ class RunReportTest {
         assertThat(count(html, "<script")).isEqualTo(3);
         assertThat(count(html, "</script")).isEqualTo(3);
         assertThat(charts(html).get(0).path("lines").get(1).path("name").asText())
-                .startsWith(ReportFixture.HOSTILE + "@script@");
+                .startsWith(ReportFixture.XSS_PAYLOAD + "@script@");
     }
 
     @Test
-    void shouldFetchNothingAndSaySoToTheBrowser() throws IOException {
-        final String html = html(ReportFixture.everything(temp.resolve("run"), 1));
+    void shouldBlockRequestsWithContentSecurityPolicy() throws IOException {
+        final String html = html(ReportFixture.fullRun(temp.resolve("run"), 1));
 
         assertThat(html).contains("content=\"default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-");
         assertThat(html).doesNotContainPattern("(src|href)=\"?(https?:)?//");
@@ -137,27 +135,33 @@ class RunReportTest {
     }
 
     @Test
-    void shouldNameALogThatIsCutShortAndShowTheRest() throws IOException {
-        ReportFixture.everything(temp.resolve("run"), 1);
+    void shouldReportTruncatedLogAndShowTheRest() throws IOException {
+        ReportFixture.fullRun(temp.resolve("run"), 1);
         final Path log = temp.resolve("run/histograms/000-service.hlog");
         Files.writeString(log, Files.readString(log).substring(0, 900));
 
-        final Report report = RunReport.of(RunEvaluation.of(RunReader.read(temp.resolve("run"))), List.of(), "test");
+        final HtmlReport report =
+                RunReport.of(RunEvaluation.of(RunReader.read(temp.resolve("run"))), List.of(), "test");
 
         assertThat(report.problems())
                 .singleElement()
                 .asString()
-                .startsWith("histograms/000-service.hlog: is cut short");
-        assertThat(titles(report.html())).contains("Percentiles", "Unread");
+                .startsWith("histograms/000-service.hlog: is truncated");
+        assertThat(titles(report.html())).contains("Percentiles", "Unreadable files");
     }
 
     @Test
-    void shouldLayTheCurvesOfTwoRunsOverEachOther() throws IOException {
-        final Run base = ReportFixture.everything(temp.resolve("base"), 1);
-        final Run candidate = ReportFixture.everything(temp.resolve("candidate"), 2);
+    void shouldOverlayCurvesOfTwoRuns() throws IOException {
+        final Run base = ReportFixture.fullRun(temp.resolve("base"), 1);
+        final Run candidate = ReportFixture.fullRun(temp.resolve("candidate"), 2);
 
         final String html = ComparisonReport.of(
-                        RunComparisons.of(Side.of(base), Side.of(candidate), ComparisonOptions.DEFAULT, false), "test")
+                        RunComparisons.of(
+                                ComparisonSide.of(base),
+                                ComparisonSide.of(candidate),
+                                ComparisonOptions.DEFAULT,
+                                false),
+                        "test")
                 .html();
 
         assertThat(titles(html)).containsExactly("Verdicts", "Percentiles", "Manifests", "Round order");
@@ -173,11 +177,11 @@ class RunReportTest {
     }
 
     @Test
-    void shouldFollowTheRowsOverTheRunsBesideThisOne() throws IOException {
+    void shouldPlotHistoryOverEarlierRuns() throws IOException {
         final List<Path> others = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             final Path folder = temp.resolve("2026010" + (i + 1) + "T000000Z-run");
-            ReportFixture.everything(folder, 1);
+            ReportFixture.fullRun(folder, 1);
             final Path manifest = folder.resolve("manifest.json");
             Files.writeString(manifest, Files.readString(manifest).replace("2026-01-02T", "2026-01-0" + (i + 1) + "T"));
             others.add(folder);
@@ -188,7 +192,7 @@ class RunReportTest {
         final String html = RunReport.of(RunEvaluation.of(run), others, "test").html();
 
         assertThat(titles(html)).contains("History");
-        assertThat(html).contains("p50 over the runs beside this one");
+        assertThat(html).contains("p50 over recent runs");
     }
 
     private static String html(final Run run) {

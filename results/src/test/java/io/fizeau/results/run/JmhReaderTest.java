@@ -48,7 +48,7 @@ class JmhReaderTest {
     }
 
     @Test
-    void shouldReadWhatJsonCannotSay() throws IOException {
+    void shouldReadNonFiniteNumbers() throws IOException {
         final JmhResult result = read("""
                 [{"benchmark": "a.B.c", "mode": "thrpt", "primaryMetric":
                   {"score": "NaN", "scoreError": "+INF", "scoreUnit": "ops/s", "rawData": [["NaN", 3.0, "-INF", 5.0]]}}]""");
@@ -60,7 +60,7 @@ class JmhReaderTest {
     }
 
     @Test
-    void shouldFindALabelWithTheMiddleDotOfOlderVersions() throws IOException {
+    void shouldStripLabelPrefixOfOlderJmhVersions() throws IOException {
         final JmhResult result = read("""
                 [{"benchmark": "a.B.c", "mode": "thrpt", "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": [[1]]},
                   "secondaryMetrics": {"\\u00b7gc.count": {"score": 2, "scoreUnit": "counts", "rawData": [[2]]}}}]""");

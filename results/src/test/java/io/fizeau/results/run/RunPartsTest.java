@@ -21,8 +21,8 @@ class RunPartsTest {
         Files.writeString(run.resolve("job.json"), "{\"parts\": 3, \"jobs\": [\"7\", \"8\"]}");
     }
 
-    /** A part with two rounds of one row. */
-    private void measure(int part, boolean isComplete) throws IOException {
+    /** Writes a part with two rounds of one row. */
+    private void writePart(int part, boolean isComplete) throws IOException {
         Path folder = Files.createDirectories(run.resolve("parts/" + part + "/20260101T000000Z-run"));
         String forks = "";
         for (int round = 0; round < 2; round++) {
@@ -41,17 +41,17 @@ class RunPartsTest {
     }
 
     @Test
-    void shouldMakeOneRunWhoseRoundsStayWithinTheirPart() throws IOException {
-        measure(2, true);
-        measure(0, true);
-        measure(1, true);
+    void shouldMergePartsAndRenumberRounds() throws IOException {
+        writePart(2, true);
+        writePart(0, true);
+        writePart(1, true);
         RunParts parts = new RunParts(RunFiles.open(run));
 
         Manifest merged = RunReader.read(run).manifest();
-        assertThat(parts.complete()).isEqualTo(3);
+        assertThat(parts.completeCount()).isEqualTo(3);
         assertThat(merged.complete()).isTrue();
         assertThat(merged.startedAt()).isEqualTo("2026-01-01T00:00:00Z");
-        assertThat(merged.rounds()).isEqualTo(new Manifest.Rounds(6, 6));
+        assertThat(merged.rounds()).isEqualTo(new RoundCounts(6, 6));
         assertThat(merged.forks()).extracting(ForkEntry::index).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks()).extracting(ForkEntry::round).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks().get(3).file()).isEqualTo("parts/1/20260101T000000Z-run/jmh/001.json");
@@ -60,12 +60,12 @@ class RunPartsTest {
     }
 
     @Test
-    void shouldSayHowManyPartsAreMissing() throws IOException {
-        measure(0, true);
-        measure(1, false);
+    void shouldReportIncompleteParts() throws IOException {
+        writePart(0, true);
+        writePart(1, false);
         RunParts parts = new RunParts(RunFiles.open(run));
 
-        assertThat(parts.begun()).isEqualTo(2);
+        assertThat(parts.startedCount()).isEqualTo(2);
         assertThat(RunReader.read(run).manifest().incompleteReason()).isEqualTo("1 of 3 parts are complete");
         assertThat(parts.jobs()).containsExactly("7", "8");
     }
@@ -73,17 +73,17 @@ class RunPartsTest {
     @Test
     void shouldMergeWithoutWriting() throws IOException {
         assertThatThrownBy(() -> RunReader.read(run)).hasMessageContaining("has no results yet");
-        measure(0, true);
+        writePart(0, true);
         assertThat(RunReader.read(run).manifest().forks()).hasSize(2);
-        measure(1, true);
+        writePart(1, true);
         assertThat(RunReader.read(run).manifest().forks()).hasSize(4);
         assertThat(run.toFile().list()).containsExactlyInAnyOrder("job.json", "parts");
     }
 
     @Test
     void shouldKeepTheOtherPartsIfOneIsDamaged() throws IOException {
-        measure(0, true);
-        measure(1, true);
+        writePart(0, true);
+        writePart(1, true);
         Files.writeString(run.resolve("parts/0/20260101T000000Z-run/manifest.json"), "[]");
 
         Run read = RunReader.read(run);
@@ -98,7 +98,7 @@ class RunPartsTest {
             RunFolderBuilder builder =
                     new RunFolderBuilder(run.resolve("parts/" + part + "/run")).transport("udp", "spinning");
             builder.useVariant("a").closed(0, "udp", 100);
-            builder.kit(0, part == 1 ? "FAILED" : "PASSED", "");
+            builder.tck(0, part == 1 ? "FAILED" : "PASSED", "");
             builder.useVariant("b").closed(0, "udp", 100).write();
         }
 
@@ -110,12 +110,12 @@ class RunPartsTest {
         assertThat(merged.rows())
                 .allMatch(row -> row.forks().size() == 3)
                 .extracting(
-                        row -> merged.transport(row.key()).orElseThrow().kit().verdict())
+                        row -> merged.transport(row.key()).orElseThrow().tck().verdict())
                 .containsExactly("PASSED", "FAILED");
     }
 
     @Test
-    void shouldRefuseAnOrdinaryRun() throws IOException {
+    void shouldRejectRunWithoutParts() throws IOException {
         Files.delete(run.resolve("job.json"));
 
         assertThatThrownBy(() -> new RunParts(RunFiles.open(run)))

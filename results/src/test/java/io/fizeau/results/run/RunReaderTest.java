@@ -22,22 +22,22 @@ class RunReaderTest {
                 .closed(0, "tcp-nio", 8000)
                 .closed(0, "tcp-nio?wait=select", 40_000)
                 .closed(1, "tcp-nio", 8200)
-                .leftOut("aeron-ipc", "no time")
+                .skipped("aeron-ipc", "no time")
                 .write());
         assertThat(run.problems()).isEmpty();
         assertThat(run.rows()).hasSize(2);
-        assertThat(run.rows().get(0).okForks()).hasSize(2);
+        assertThat(run.rows().get(0).successfulForks()).hasSize(2);
         assertThat(run.rows().get(0).mode()).isEqualTo("sample");
         assertThat(run.manifest().transport("tcp-nio").orElseThrow().guarantees())
                 .containsExactly("reliable", "ordered");
-        assertThat(run.manifest().transport("tcp-nio?wait=select").orElseThrow().regime())
+        assertThat(run.manifest().transport("tcp-nio?wait=select").orElseThrow().waitStrategy())
                 .isEqualTo("blocking");
-        assertThat(run.manifest().leftOut()).containsExactly(new Manifest.LeftOut("aeron-ipc", "no time"));
+        assertThat(run.manifest().skipped()).containsExactly(new SkippedTransport("aeron-ipc", "no time"));
         assertThat(run.manifest().probes().clockTickNs()).isEqualTo(10);
     }
 
     @Test
-    void shouldTurnAForkWhoseFileIsGoneIntoAFailedOne() throws IOException {
+    void shouldMarkForkWithMissingFileAsFailed() throws IOException {
         final Path folder = new RunFolderBuilder(temp)
                 .transport("tcp-nio", "spinning")
                 .closed(0, "tcp-nio", 8000)
@@ -45,9 +45,9 @@ class RunReaderTest {
                 .write();
         Files.delete(folder.resolve("jmh/001.json"));
         final Run run = RunReader.read(folder);
-        assertThat(run.problems()).containsExactly("jmh/001.json: there is no such file");
-        assertThat(run.rows().get(0).okForks()).hasSize(1);
-        assertThat(run.rows().get(0).forks().get(1).entry().reason()).isEqualTo("jmh/001.json: there is no such file");
+        assertThat(run.problems()).containsExactly("jmh/001.json: no such file");
+        assertThat(run.rows().get(0).successfulForks()).hasSize(1);
+        assertThat(run.rows().get(0).forks().get(1).entry().reason()).isEqualTo("jmh/001.json: no such file");
     }
 
     @Test
@@ -78,59 +78,62 @@ class RunReaderTest {
     }
 
     @Test
-    void shouldSayInOneLineWhatIsWrong() throws IOException {
-        assertBad(temp.resolve("nowhere"), "there is no such run folder or file");
-        assertBad(
+    void shouldReportInvalidInputInOneLine() throws IOException {
+        assertRejected(temp.resolve("nowhere"), "no such run folder or file");
+        assertRejected(
                 Files.createDirectory(temp.resolve("empty")),
-                "is no run folder: it holds neither manifest.json nor jmh/*.json");
-        assertBad(file("text.json", "hello"), "is not JSON: line 1 cannot be read");
-        assertBad(file("blank.json", "  \n"), "is empty");
-        assertBad(
+                "is not a run folder: it contains neither manifest.json nor jmh/*.json");
+        assertRejected(file("text.json", "hello"), "is not JSON: syntax error in line 1");
+        assertRejected(file("blank.json", "  \n"), "is empty");
+        assertRejected(
                 file("half.json", "[{\"benchmark\": \"a\",\n \"mode\""),
-                "is half a file: it ends inside the JSON, at line 2");
-        assertBad(file("two.json", "[] {}"), "is not a JMH result: after the JSON array, line 1 holds something else");
-        assertBad(file("object.json", "{}"), "is not a JMH result: a JSON array was expected");
-        assertBad(
+                "is truncated: the JSON ends unexpectedly in line 2");
+        assertRejected(
+                file("two.json", "[] {}"), "is not a JMH result: unexpected content in line 1, after the JSON array");
+        assertRejected(file("object.json", "{}"), "is not a JMH result: a JSON array was expected");
+        assertRejected(
                 file("none.json", "[]"),
-                "holds no result: an empty JSON array, as JMH writes when every benchmark failed");
-        assertBad(file("other.json", "[1]"), "is not a JMH result: entry 0 lacks \"benchmark\" or \"primaryMetric\"");
-        assertBad(
+                "contains no result: JMH writes an empty JSON array if every benchmark failed");
+        assertRejected(
+                file("other.json", "[1]"), "is not a JMH result: entry 0 lacks \"benchmark\" or \"primaryMetric\"");
+        assertRejected(
                 file("forkless.json", "[{\"benchmark\": \"a.B.c\", \"primaryMetric\": {\"score\": 1}}]"),
-                "B.c: has a score of 1.0  and no rawData, so nothing is known of its forks");
+                "B.c: has a score of 1.0  but no rawData, so its forks are unknown");
         Files.write(temp.resolve("binary.json"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
-        assertBad(temp.resolve("binary.json"), "is not JSON: it is not text in UTF-8");
+        assertRejected(temp.resolve("binary.json"), "is not JSON: it is not UTF-8 text");
     }
 
     @Test
-    void shouldSayInOneLineWhatIsWrongWithAManifest() throws IOException {
+    void shouldReportInvalidManifestInOneLine() throws IOException {
         final Path manifest = temp.resolve("manifest.json");
-        assertManifestBad(
+        assertManifestRejected(
                 manifest,
                 "{\"schema\": \"fizeau.manifest/2\"}",
                 "has schema \"fizeau.manifest/2\"; this version reads \"fizeau.manifest/1\"");
-        assertManifestBad(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/1\"");
-        assertManifestBad(manifest, "{\"schema\": \"fiz", "is half a file: it ends inside the JSON, at line 1");
-        assertManifestBad(
+        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/1\"");
+        assertManifestRejected(manifest, "{\"schema\": \"fiz", "is truncated: the JSON ends unexpectedly in line 1");
+        assertManifestRejected(
                 manifest,
                 "{\"schema\": \"fizeau.manifest/1\", \"complete\": false, \"incompleteReason\": \"interrupted\"}",
-                "names no forks: nothing was measured (interrupted)");
-        assertManifestBad(
+                "lists no forks: nothing was measured (interrupted)");
+        assertManifestRejected(
                 manifest,
                 "{\"schema\": \"fizeau.manifest/1\"}\n{}",
-                "holds several JSON documents and should hold one: the second begins in line 2");
+                "contains more than one JSON document: the second starts in line 2");
     }
 
-    private void assertManifestBad(final Path manifest, final String content, final String wrong) throws IOException {
+    private void assertManifestRejected(final Path manifest, final String content, final String problem)
+            throws IOException {
         Files.writeString(manifest, content);
         assertThatThrownBy(() -> RunReader.read(temp))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage(manifest + ": " + wrong);
+                .hasMessage(manifest + ": " + problem);
     }
 
-    private static void assertBad(final Path location, final String wrong) {
+    private static void assertRejected(final Path location, final String problem) {
         assertThatThrownBy(() -> RunReader.read(location))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage(location + ": " + wrong);
+                .hasMessage(location + ": " + problem);
     }
 
     private Path file(final String name, final String content) throws IOException {

@@ -19,7 +19,7 @@ class SamplesTest {
     }
 
     @Test
-    void shouldGiveTheSmallestSampleThatEnoughSamplesDoNotExceed() {
+    void shouldUseNearestRankPercentile() {
         final Samples samples = samples(Map.of(10.0, 1L, 20.0, 2L, 30.0, 1L));
         assertThat(samples.percentile(0)).isEqualTo(10);
         assertThat(samples.percentile(25)).isEqualTo(10);
@@ -76,7 +76,7 @@ class SamplesTest {
     }
 
     @Test
-    void shouldRefuseAPercentThatIsNone() {
+    void shouldRejectPercentOutOfRange() {
         assertThatThrownBy(() -> Samples.NONE.percentile(101)).hasMessageContaining("101");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BestSplitTest {
     @Test
-    void shouldGiveTheStatisticThatIsComputedByHand() {
+    void shouldMatchHandComputedStatistic() {
         // Between 3+7+2+6 = 18, so 2*18/4 = 9; within 2*1/2 = 1 and 2*4/2 = 4; E = 4, and Q = 2*2/4 E.
         final BestSplit best = split(2, 1, 2, 4, 8);
         assertThat(best.split()).isEqualTo(2);
@@ -17,8 +17,8 @@ class BestSplitTest {
     }
 
     @Test
-    void shouldEndTheSecondPartWhereAChangeBackWouldHideTheFirst() {
-        // To the end of the series Q would be 4*2/6 * 2*(20/8 + ...) = 4.4 at the most; up to the change back it is 20.
+    void shouldEndSecondPartBeforeReversal() {
+        // With the end of the series as the end, Q would be at most 4.4; ending at the reversal gives 20.
         final BestSplit best = split(2, 0, 0, 10, 10, 0, 0);
         assertThat(best.split()).isEqualTo(2);
         assertThat(best.statistic()).isCloseTo(20, within(1e-12));
@@ -59,7 +59,7 @@ class BestSplitTest {
         return best;
     }
 
-    /** Of the distances of all pairs of two different values. */
+    /** Returns the mean distance over all pairs of distinct indexes. */
     private static double mean(final double[] series, final int from, final int to, final int from2, final int to2) {
         double sum = 0;
         int pairs = 0;

@@ -14,7 +14,7 @@ class HolmCorrectionTest {
     }
 
     @Test
-    void shouldNotExceedOneNorCountWhatIsNoTest() {
+    void shouldCapAtOneAndIgnoreNaN() {
         assertThat(HolmCorrection.adjust(0.9, Double.NaN, 0.8)).containsExactly(1.0, Double.NaN, 1.0);
         assertThat(HolmCorrection.adjust(0.02)).containsExactly(0.02);
         assertThat(HolmCorrection.adjust()).isEmpty();

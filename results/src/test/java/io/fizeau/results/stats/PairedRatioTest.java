@@ -41,15 +41,15 @@ class PairedRatioTest {
     void shouldGiveTheInverseWhenTheSidesAreSwapped() {
         final double[] a = {8.0, 8.4, 9.1, 7.7, 8.0, 8.8};
         final double[] b = {7.0, 7.5, 8.6, 6.4, 7.3, 7.9};
-        final RatioEstimate there = RatioEstimate.paired(a, b);
-        final RatioEstimate back = RatioEstimate.paired(b, a);
-        assertThat(back.ratio()).isCloseTo(1 / there.ratio(), within(1e-12));
-        assertThat(back.low()).isCloseTo(1 / there.high(), within(1e-12));
-        assertThat(back.pValue()).isCloseTo(there.pValue(), within(1e-12));
+        final RatioEstimate forward = RatioEstimate.paired(a, b);
+        final RatioEstimate reverse = RatioEstimate.paired(b, a);
+        assertThat(reverse.ratio()).isCloseTo(1 / forward.ratio(), within(1e-12));
+        assertThat(reverse.low()).isCloseTo(1 / forward.high(), within(1e-12));
+        assertThat(reverse.pValue()).isCloseTo(forward.pValue(), within(1e-12));
     }
 
     @Test
-    void shouldNotSeeWhatSlowedWholeRounds() {
+    void shouldCancelRoundEffects() {
         final double[] a = {8.0, 80.0, 800.0, 8.0, 16.0, 8.0};
         final double[] b = Arrays.stream(a).map(x -> x * 1.1).toArray();
         final RatioEstimate ratio = RatioEstimate.paired(a, b);
@@ -88,7 +88,7 @@ class PairedRatioTest {
     }
 
     @Test
-    void shouldSayNoMoreThanTheRatioOfASinglePair() {
+    void shouldGiveOnlyTheRatioForSinglePair() {
         final RatioEstimate one = RatioEstimate.paired(new double[] {2}, new double[] {3});
         assertThat(one.ratio()).isCloseTo(1.5, within(1e-12));
         assertThat(one.low()).isNaN();
@@ -112,7 +112,7 @@ class PairedRatioTest {
     }
 
     @Test
-    void shouldBeWithinAMarginOnlyAsAWhole() {
+    void shouldRequireWholeIntervalWithinMargin() {
         final RatioEstimate narrow = new RatioEstimate(6, 6, 6, 1.0, 0.972, 1.029, 0.9, 0.01, 5);
         assertThat(narrow.isWithin(0.03)).isTrue();
         assertThat(new RatioEstimate(6, 6, 6, 1.0, 0.970, 1.029, 0.9, 0.01, 5).isWithin(0.03))
@@ -124,7 +124,7 @@ class PairedRatioTest {
     }
 
     @Test
-    void shouldRefuseSidesOfDifferentLength() {
+    void shouldRejectSidesOfDifferentLength() {
         assertThatThrownBy(() -> RatioEstimate.paired(ones(2), ones(3))).hasMessageContaining("pairs are needed");
     }
 
@@ -138,7 +138,7 @@ class PairedRatioTest {
         return Arrays.stream(values).map(Math::exp).toArray();
     }
 
-    /** 10 rounds with 5 % noise on either side: what one comparison finds, and each of 15 and 45. */
+    /** The detectable effect for 10 rounds with 5% noise per side, in families of 1, 15 and 45 comparisons. */
     @Test
     void shouldDetectLessAmongMoreComparisons() {
         final double noise = 0.05 * Math.sqrt(2);

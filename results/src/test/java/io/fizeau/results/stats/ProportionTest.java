@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProportionTest {
     @Test
     void shouldHaveTheIntervalOfClopperAndPearson() {
-        // Closed forms: with no hit the upper end is 1 - 0.025^(1/n); with all hits the lower one is 0.025^(1/n).
+        // Closed forms: for k = 0 the upper limit is 1 - 0.025^(1/n); for k = n the lower limit is 0.025^(1/n).
         assertThat(new Proportion(0, 20).low()).isZero();
         assertThat(new Proportion(0, 20).high()).isCloseTo(1 - Math.pow(0.025, 1 / 20.0), within(1e-9));
         assertThat(new Proportion(5, 5).low()).isCloseTo(Math.pow(0.025, 1 / 5.0), within(1e-9));
@@ -20,15 +20,15 @@ class ProportionTest {
     }
 
     @Test
-    void shouldLeaveAllOpenWithoutTrials() {
+    void shouldSpanZeroToOneWithoutTrials() {
         final Proportion none = new Proportion(0, 0);
-        assertThat(none.share()).isNaN();
+        assertThat(none.fraction()).isNaN();
         assertThat(none.low()).isZero();
         assertThat(none.high()).isEqualTo(1);
     }
 
     @Test
-    void shouldRefuseMoreHitsThanTrials() {
+    void shouldRejectMoreSuccessesThanTrials() {
         assertThatThrownBy(() -> new Proportion(2, 1)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -20,7 +20,7 @@ class RankComparisonTest {
     }
 
     @Test
-    void shouldCountHowOftenOneSideIsAboveTheOther() {
+    void shouldComputeCliffsDelta() {
         final RankComparison mixed = RankComparison.unpaired(new double[] {1, 3}, new double[] {2, 3});
         // 2 > 1, 3 > 1, 2 < 3, 3 = 3.
         assertThat(mixed.cliffsDelta()).isCloseTo((1 + 1 - 1 + 0) / 4.0, within(1e-12));
@@ -30,7 +30,7 @@ class RankComparisonTest {
     }
 
     @Test
-    void shouldSeeNothingWhereAllIsTheSame() {
+    void shouldFindNoDifferenceIfAllValuesAreTied() {
         assertThat(RankComparison.unpaired(new double[] {2, 2}, new double[] {2, 2, 2}))
                 .isEqualTo(new RankComparison(1, 0));
         assertThat(RankComparison.paired(new double[] {2, 2}, new double[] {2, 2}))
@@ -38,7 +38,7 @@ class RankComparisonTest {
     }
 
     @Test
-    void shouldSayNothingWithoutValues() {
+    void shouldBeNaNWithoutValues() {
         assertThat(RankComparison.unpaired(new double[] {}, new double[] {1}).pValue())
                 .isNaN();
         assertThat(RankComparison.paired(new double[] {}, new double[] {}).cliffsDelta())

@@ -29,7 +29,7 @@ class RatioEstimateTest {
     }
 
     @Test
-    void shouldHaveAnIntervalThatEndsAtOneExactlyWherePIsFivePercent() {
+    void shouldHaveIntervalConsistentWithPValue() {
         final RatioEstimate wide = RatioEstimate.unpaired(exp(0, 0.1, 0.2), exp(0.1, 0.2, 0.3));
         assertThat(wide.low() < 1).isEqualTo(wide.pValue() > 0.05);
         final RatioEstimate narrow = RatioEstimate.unpaired(exp(0, 0.01, 0.02), exp(0.1, 0.11, 0.12));
@@ -67,7 +67,7 @@ class RatioEstimateTest {
     }
 
     @Test
-    void shouldDetectAsMuchPairedAsTheSpreadOfThePairsSays() {
+    void shouldDerivePairedDetectableEffectFromPairVariance() {
         final RatioEstimate ratio = RatioEstimate.paired(exp(0, 0, 0, 0), exp(0.1, 0.2, 0.1, 0.2));
         assertThat(ratio.detectableEffect(1))
                 .isCloseTo(DetectableEffect.relative(Math.sqrt(0.01 / 3), 4), within(1e-12));

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class SummaryTest {
     @Test
-    void shouldLeaveOutWhatIsNoNumber() {
+    void shouldSkipNonFiniteValues() {
         assertThat(Summary.of(3, Double.NaN, 1, Double.POSITIVE_INFINITY, 2)).isEqualTo(new Summary(3, 2, 1, 3));
     }
 
@@ -16,7 +16,7 @@ class SummaryTest {
     }
 
     @Test
-    void shouldSayWhetherTheMedianIsMadeOfAnUncertainValue() {
+    void shouldReportWhetherMedianIsUncertain() {
         final double[] values = {9, 1, 2};
         assertThat(Summary.of(values, new boolean[] {true, false, false})).isEqualTo(new Summary(3, 2, 1, 9, 1, false));
         assertThat(Summary.of(values, new boolean[] {false, false, true})).isEqualTo(new Summary(3, 2, 1, 9, 1, true));

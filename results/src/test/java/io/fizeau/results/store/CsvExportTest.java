@@ -3,7 +3,6 @@ package io.fizeau.results.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.results.store.CsvExport.ExportReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CsvExportTest {
-    private static final Progress SILENT = new Progress(line -> {}, () -> 0);
+    private static final ExportProgress SILENT = new ExportProgress(line -> {}, () -> 0);
 
     @TempDir
     private Path temp;
@@ -23,7 +22,7 @@ class CsvExportTest {
         final List<Path> runs = List.of(StoreFixture.run(temp.resolve("runs"), "csv", 1, 8_000));
         final Path colours = Files.writeString(temp.resolve("colours.json"), "mine");
         CsvExport.write(runs, temp, SILENT);
-        assertThat(CsvExport.write(runs, temp, SILENT).read()).isEqualTo(1);
+        assertThat(CsvExport.write(runs, temp, SILENT).readCount()).isEqualTo(1);
         final Path rows = Files.writeString(temp.resolve("rows.csv"), "mine");
 
         assertThatThrownBy(() -> CsvExport.write(runs, temp, SILENT)).hasMessageContaining("rows.csv: exists");
@@ -37,25 +36,25 @@ class CsvExportTest {
         final Path run = StoreFixture.run(temp.resolve("runs"), "csv", 1, 8_000);
         final Path out = temp.resolve("out");
 
-        assertThat(CsvExport.write(List.of(run), out, SILENT).read()).isEqualTo(1);
+        assertThat(CsvExport.write(List.of(run), out, SILENT).readCount()).isEqualTo(1);
 
-        assertThat(heading(out, "runs"))
+        assertThat(header(out, "runs"))
                 .isEqualTo(
                         "run,label,started_at,ended_at,complete,incomplete_reason,profile,topology,version,commit,cpu,"
-                                + "processors,kernel,jdk,command,interleaved_id,side,hosts");
-        assertThat(heading(out, "rows"))
+                                + "cpus,kernel,jdk,command,interleaved_id,side,hosts");
+        assertThat(header(out, "rows"))
                 .isEqualTo(
                         "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"
                                 + "forks_ok,forks_failed,valid,reasons,warnings");
-        assertThat(heading(out, "forks"))
+        assertThat(header(out, "forks"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"
                                 + "uncertain,basis");
-        assertThat(heading(out, "percentiles"))
+        assertThat(header(out, "percentiles"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,basis");
-        assertThat(heading(out, "edges"))
-                .isEqualTo("run,variant,transport,message_bytes,impair,part,held_per_s,failed_per_s,state,why");
+        assertThat(header(out, "brackets"))
+                .isEqualTo("run,variant,transport,message_bytes,impair,part,sustained_per_s,failed_per_s,state,why");
         assertThat(out.resolve("colours.json")).content().contains("\"tcp-nio\"");
         try (Stream<Path> files = Files.list(out)) {
             assertThat(files).hasSize(StoreTable.values().length + 1);
@@ -94,7 +93,7 @@ class CsvExportTest {
     }
 
     @Test
-    void shouldHoldTheNamedRunsAndLeaveTheFilesIfNoneCanBeRead() throws IOException {
+    void shouldExportOnlyGivenRunsAndKeepFilesIfNoneIsReadable() throws IOException {
         final Path runs = temp.resolve("runs");
         final Path out = temp.resolve("out");
         CsvExport.write(List.of(StoreFixture.run(runs, "a", 1, 8_000)), out, SILENT);
@@ -103,11 +102,11 @@ class CsvExportTest {
 
         final ExportReport none = CsvExport.write(List.of(runs.resolve("none")), out, SILENT);
 
-        assertThat(none.problems()).containsExactly(runs.resolve("none") + ": there is no such run folder or file");
+        assertThat(none.problems()).containsExactly(runs.resolve("none") + ": no such run folder or file");
         assertThat(out.resolve("runs.csv")).content().contains("Z-b,");
     }
 
-    private static String heading(final Path out, final String table) throws IOException {
+    private static String header(final Path out, final String table) throws IOException {
         return Files.readAllLines(out.resolve(table + ".csv")).get(0);
     }
 }

@@ -2,7 +2,6 @@ package io.fizeau.results.store;
 
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.generate.RunGenerator;
-import io.fizeau.results.store.CsvExport.ExportReport;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,12 +16,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How long does it take to gather many runs, and to ask them all? Makes up runs, exports them, exports again with nothing new and with one
- * run more, and asks for a regression table. Each step but the first is a process of its own, which tells its peak memory. docs/store.md
- * has the command.
+ * Measures export and query time for many generated runs: a full export, a no-op export, an incremental export of one
+ * run, and a regression query. Each of these runs in its own process and reports its peak memory. See docs/store.md for
+ * usage.
  */
 public final class StoreBenchmark {
-    /** Each run's p99 beside the median of the twenty before it. */
+    /** Compares each run's p99 with the median of the previous twenty. */
     static final String REGRESSIONS = """
             WITH of_run AS (
               SELECT started_at, run, benchmark, transport, message_bytes, exp(avg(ln(value))) AS p99_ns
@@ -41,19 +40,20 @@ public final class StoreBenchmark {
             ORDER BY ratio DESC
             """;
 
-    private static final Progress PROGRESS = new Progress(line -> System.out.println("  " + line), System::nanoTime);
+    private static final ExportProgress PROGRESS =
+            new ExportProgress(line -> System.out.println("  " + line), System::nanoTime);
 
     private StoreBenchmark() {}
 
     /**
-     * Measures, prints, and removes what it made.
+     * Runs the benchmark, prints the results and deletes the generated files.
      *
-     * @param args how many runs, rows of a run, forks of a row and values of a histogram; or a step and a folder.
+     * @param args the numbers of runs, rows per run, forks per row and histogram buckets; or a step and a directory.
      */
     public static void main(final String[] args) throws Exception {
         if (args.length == 2) {
             step(args[0], Path.of(args[1]));
-            say(
+            print(
                     "  CPU %.2f s",
                     ProcessHandle.current()
                                     .info()
@@ -64,20 +64,20 @@ public final class StoreBenchmark {
             return;
         }
         final int[] sizes = Stream.of(args).mapToInt(Integer::parseInt).toArray();
-        final Path folder = ScratchDirectory.create("fizeau-store-benchmark");
+        final Path directory = ScratchDirectory.create("fizeau-store-benchmark");
         try {
             final long startNs = System.nanoTime();
-            IntStream.range(0, sizes[0]).forEach(i -> generate(folder.resolve("runs"), i, sizes));
-            say(
-                    "%d runs of %d rows, %d forks, %d values made up in %.0f s",
+            IntStream.range(0, sizes[0]).forEach(i -> generate(directory.resolve("runs"), i, sizes));
+            print(
+                    "%d runs of %d rows, %d forks, %d buckets generated in %.0f s",
                     sizes[0], sizes[1], sizes[2], sizes[3], seconds(startNs));
-            process("export", folder);
-            process("export", folder);
-            generate(folder.resolve("runs"), sizes[0], sizes);
-            process("export", folder);
-            process("query", folder);
+            runInSubprocess("export", directory);
+            runInSubprocess("export", directory);
+            generate(directory.resolve("runs"), sizes[0], sizes);
+            runInSubprocess("export", directory);
+            runInSubprocess("query", directory);
         } finally {
-            ScratchDirectory.delete(folder);
+            ScratchDirectory.delete(directory);
         }
     }
 
@@ -92,20 +92,21 @@ public final class StoreBenchmark {
                 .write(runs.resolve(name));
     }
 
-    private static void process(final String step, final Path folder) throws IOException, InterruptedException {
+    private static void runInSubprocess(final String step, final Path directory)
+            throws IOException, InterruptedException {
         final List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-cp",
                 classPath(),
                 StoreBenchmark.class.getName(),
                 step,
-                folder.toString()));
+                directory.toString()));
         final long startNs = System.nanoTime();
         final int status = new ProcessBuilder(command).inheritIO().start().waitFor();
-        say("  %s: the process took %.2f s, status %d", step, seconds(startNs), status);
+        print("  %s: the process took %.2f s, status %d", step, seconds(startNs), status);
     }
 
-    /** As it is in use: DuckDB in the jar of the results, and its native code beside that. */
+    /** Uses DuckDB from the results jar, with its native library next to it, as in production. */
     private static String classPath() {
         final Path jar = Path.of("target", "results.jar");
         final List<String> entries =
@@ -117,59 +118,62 @@ public final class StoreBenchmark {
         return String.join(File.pathSeparator, entries);
     }
 
-    private static void step(final String step, final Path folder) throws IOException {
+    private static void step(final String step, final Path directory) throws IOException {
         if (step.equals("export")) {
-            export(folder);
+            export(directory);
         } else {
-            query(folder.resolve("store"));
+            query(directory.resolve("store"));
         }
         try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
-            lines.filter(line -> line.startsWith("VmHWM")).forEach(line -> say("  peak memory %s", line));
+            lines.filter(line -> line.startsWith("VmHWM")).forEach(line -> print("  peak memory %s", line));
         }
     }
 
-    private static void export(final Path folder) throws IOException {
+    private static void export(final Path directory) throws IOException {
         final List<Path> runs;
-        try (Stream<Path> inside = Files.list(folder.resolve("runs"))) {
-            runs = inside.sorted().toList();
+        try (Stream<Path> entries = Files.list(directory.resolve("runs"))) {
+            runs = entries.sorted().toList();
         }
         final long startNs = System.nanoTime();
-        final ExportReport report = ParquetStore.update(runs, folder.resolve("store"), false, PROGRESS);
-        final double taken = seconds(startNs);
-        say(
-                "export: %d read, %d unchanged, %.2f s with the start of DuckDB: %.2f ms a run read",
-                report.read(), report.unchanged(), taken, report.read() == 0 ? 0 : taken * 1e3 / report.read());
+        final ExportReport report = ParquetStore.update(runs, directory.resolve("store"), false, PROGRESS);
+        final double elapsedSeconds = seconds(startNs);
+        print(
+                "export: %d read, %d unchanged, %.2f s including DuckDB startup, %.2f ms per run read",
+                report.readCount(),
+                report.unchangedCount(),
+                elapsedSeconds,
+                report.readCount() == 0 ? 0 : elapsedSeconds * 1e3 / report.readCount());
     }
 
     private static void query(final Path store) {
         for (int i = 0; i < 5; i++) {
             final AtomicLong lines = new AtomicLong();
             final long startNs = System.nanoTime();
-            StoreQuery.ask(store, REGRESSIONS, 0, new StoreQuery.Answer() {
+            StoreQuery.execute(store, REGRESSIONS, 0, new QueryResultHandler() {
                 @Override
-                public void columns(final List<String> columns) {}
+                public void onColumns(final List<String> columns) {}
 
                 @Override
-                public void line(final List<Object> values) {
+                public void onRow(final List<Object> values) {
                     lines.incrementAndGet();
                 }
             });
-            say("regression table: %d lines in %.3f s with the start of DuckDB", lines.get(), seconds(startNs));
+            print("regression table: %d rows in %.3f s including DuckDB startup", lines.get(), seconds(startNs));
         }
         final List<List<Object>> counts = new ArrayList<>();
-        StoreQuery.ask(
+        StoreQuery.execute(
                 store,
                 "SELECT (SELECT count(*) FROM runs), (SELECT count(*) FROM forks), (SELECT count(*) FROM percentiles)",
                 0,
-                ParquetStoreIT.answer(counts));
-        say("runs, lines of forks, lines of percentiles: %s", counts.get(0));
+                ParquetStoreIT.collectingHandler(counts));
+        print("records in runs, forks, percentiles: %s", counts.get(0));
     }
 
     private static double seconds(final long startNs) {
         return (System.nanoTime() - startNs) / 1e9;
     }
 
-    private static void say(final String format, final Object... values) {
+    private static void print(final String format, final Object... values) {
         System.out.println(String.format(Locale.ROOT, format, values));
     }
 }

@@ -9,11 +9,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Small runs, and what the tables must hold of them. */
+/** Creates small runs and their expected table records. */
 final class StoreFixture {
     private StoreFixture() {}
 
-    /** A run of two transports and three rounds, closed and open loop, started on a day of 2026. */
+    /**
+     * Writes a closed-loop and open-loop run with two transports and three rounds, started in the given month of 2026.
+     */
     static Path run(final Path runs, final String label, final int month, final double p50Ns) {
         final String started = String.format(java.util.Locale.ROOT, "2026-%02d-03T10:11:12.345678901Z", month);
         final RunFolderBuilder builder = new RunFolderBuilder(
@@ -31,7 +33,7 @@ final class StoreFixture {
                 .write();
     }
 
-    /** What a run is in each table. */
+    /** Returns the expected records of the runs, by table. */
     static Map<StoreTable, List<List<Object>>> records(final Path... folders) {
         final Map<StoreTable, List<List<Object>>> records = new EnumMap<>(StoreTable.class);
         for (final StoreTable table : StoreTable.values()) {

@@ -27,108 +27,107 @@ class StoreQueryTest {
     @BeforeEach
     void setUp() {
         final Path runs = temp.resolve("runs");
-        // A folder whose name SQL would stumble over.
+        // The directory name needs SQL quoting.
         store = temp.resolve("it's a store");
         ParquetStore.update(
                 List.of(StoreFixture.run(runs, "first", 1, 8_000), StoreFixture.run(runs, "second", 2, 9_000)),
                 store,
                 false,
-                new Progress(line -> {}, () -> 0));
+                new ExportProgress(line -> {}, () -> 0));
     }
 
     @Test
-    void shouldAnswerFromAllMonths() {
-        assertThat(ask("SELECT month, min(value) FROM forks WHERE metric = 'p50' AND unit = 'ns' AND value < 10_000"
+    void shouldQueryAllPartitions() {
+        assertThat(query("SELECT month, min(value) FROM forks WHERE metric = 'p50' AND unit = 'ns' AND value < 10_000"
                         + " AND benchmark LIKE '%closed' AND transport = 'tcp-nio' GROUP BY month ORDER BY month"))
                 .containsExactly(List.of("2026-01", 8_000.0), List.of("2026-02", 9_000.0));
-        assertThat(ask("SELECT params['rate'] FROM rows WHERE rate = 10000 LIMIT 1"))
+        assertThat(query("SELECT params['rate'] FROM rows WHERE rate = 10000 LIMIT 1"))
                 .containsExactly(List.of("10k"));
-        assertThat(ask("SELECT count(*) FROM edges")).containsExactly(List.of(0L));
+        assertThat(query("SELECT count(*) FROM brackets")).containsExactly(List.of(0L));
     }
 
     @Test
     void shouldJoinForksWithVariantsAndExposeTheKindsOfFindings() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp.resolve("gc")).transport("udp", "spinning");
         builder.useVariant("g1", "-XX:+UseG1GC").closed(0, "udp", 100);
-        builder.kit(0, "FAILED", "order").useVariant("zgc", "-XX:+UseZGC").closed(0, "udp", 200);
-        builder.kit(0, "PASSED", "").manifest().put("baseline", "zgc");
-        ParquetStore.update(List.of(builder.write()), store, false, new Progress(line -> {}, () -> 0));
+        builder.tck(0, "FAILED", "order").useVariant("zgc", "-XX:+UseZGC").closed(0, "udp", 200);
+        builder.tck(0, "PASSED", "").manifest().put("baseline", "zgc");
+        ParquetStore.update(List.of(builder.write()), store, false, new ExportProgress(line -> {}, () -> 0));
 
-        assertThat(ask("SELECT jvm_args, baseline, value FROM forks JOIN variants USING (run, variant)"
+        assertThat(query("SELECT jvm_args, baseline, value FROM forks JOIN variants USING (run, variant)"
                         + " WHERE metric = 'p50' ORDER BY value"))
                 .containsExactly(List.of("-XX:+UseG1GC", false, 100.0), List.of("-XX:+UseZGC", true, 200.0));
-        assertThat(ask("SELECT variant, kind, details['detail'] FROM findings WHERE run = 'gc'"))
+        assertThat(query("SELECT variant, kind, details['detail'] FROM findings WHERE run = 'gc'"))
                 .containsExactly(List.of("zgc", "TCK_FAILED", "order"));
     }
 
     @Test
-    void shouldRunNothingButOneSelect() throws IOException {
+    void shouldAllowOnlySingleSelect() throws IOException {
         final Path target = temp.resolve("target");
-        final Path part = ApacheParquet.files(store, StoreTable.FORKS).get(0);
+        final Path part = ApacheParquetReader.files(store, StoreTable.FORKS).get(0);
         final byte[] before = Files.readAllBytes(part);
 
-        assertRefused("COPY (SELECT 1) TO '" + target + "'", "a query is one SELECT: nothing else is run");
-        assertRefused(
+        assertRejected("COPY (SELECT 1) TO '" + target + "'", "only a single SELECT statement is allowed");
+        assertRejected(
                 "COPY (SELECT 1) TO '" + part.toString().replace("'", "''") + "'",
-                "a query is one SELECT: nothing else is run");
-        assertRefused("SELECT 1; COPY (SELECT 1) TO '" + target + "'", "a query is one SELECT: nothing else is run");
-        assertRefused("SELECT 1; SELECT 2", "a query is one SELECT: this holds 2");
-        assertRefused("SET enable_external_access = true", "a query is one SELECT: nothing else is run");
+                "only a single SELECT statement is allowed");
+        assertRejected("SELECT 1; COPY (SELECT 1) TO '" + target + "'", "only a single SELECT statement is allowed");
+        assertRejected("SELECT 1; SELECT 2", "only a single SELECT statement is allowed; found 2");
+        assertRejected("SET enable_external_access = true", "only a single SELECT statement is allowed");
         assertThat(target).doesNotExist();
         assertThat(Files.readAllBytes(part)).isEqualTo(before);
     }
 
     @Test
-    void shouldReadNoFileButThoseOfTheStore() throws IOException {
+    void shouldDenyAccessToFilesOutsideStore() throws IOException {
         final Path secret = Files.writeString(temp.resolve("secret.csv"), "a\n1\n");
 
-        assertRefused("FROM read_csv('" + secret + "')", "Permission Error: Cannot access file \"" + secret);
-        assertRefused("FROM '" + secret + "'", "Permission Error: Cannot access file \"" + secret);
-        assertRefused("FROM glob('" + temp + "/*')", "Permission Error: Cannot access file");
+        assertRejected("FROM read_csv('" + secret + "')", "Permission Error: Cannot access file \"" + secret);
+        assertRejected("FROM '" + secret + "'", "Permission Error: Cannot access file \"" + secret);
+        assertRejected("FROM glob('" + temp + "/*')", "Permission Error: Cannot access file");
     }
 
     @Test
-    void shouldPassOnInOneLineWhatIsWrongWithTheSql() {
-        assertRefused("SELEC 1", "Parser Error: syntax error at or near \"SELEC\"");
-        assertRefused("", "a query is one SELECT: this holds 0");
-        assertRefused("SELECT valu FROM forks", "Binder Error: Referenced column \"valu\" not found in FROM clause!");
-        assertRefused("FROM fork", "Catalog Error: Table with name fork does not exist! Did you mean \"forks\"?");
+    void shouldReportSqlErrorsInOneLine() {
+        assertRejected("SELEC 1", "Parser Error: syntax error at or near \"SELEC\"");
+        assertRejected("", "only a single SELECT statement is allowed; found 0");
+        assertRejected("SELECT valu FROM forks", "Binder Error: Referenced column \"valu\" not found in FROM clause!");
+        assertRejected("FROM fork", "Catalog Error: Table with name fork does not exist! Did you mean \"forks\"?");
     }
 
     @Test
-    void shouldSayWhatMakesAStore() {
-        assertThatThrownBy(() ->
-                        StoreQuery.ask(temp.resolve("none"), "SELECT 1", 0, ParquetStoreIT.answer(new ArrayList<>())))
+    void shouldSuggestExportIfStoreIsMissing() {
+        assertThatThrownBy(() -> StoreQuery.execute(
+                        temp.resolve("none"), "SELECT 1", 0, ParquetStoreIT.collectingHandler(new ArrayList<>())))
                 .isInstanceOf(ResultsException.class)
-                .hasMessage(
-                        temp.resolve("none") + ": holds no store yet: 'fizeau export' makes one from the run folders");
+                .hasMessage(temp.resolve("none") + ": contains no store: create one with 'fizeau export'");
     }
 
     @Test
-    void shouldSayWhatTheScreenLeavesOut() {
+    void shouldReportOmittedRowsAndColumns() {
         assertThat(text("SELECT i AS number, 'text ' || i AS words FROM range(100) t(i)", 3, 80))
                 .isEqualTo("""
                         number  words
                              0  text 0
                              1  text 1
                              2  text 2
-                        (3 of 100 lines; --limit 0 or --format csv for all)
+                        (3 of 100 rows; --limit 0 or --format csv for all)
                         """);
         assertThat(text("SELECT 1 AS one, repeat('x', 50) AS long, repeat('y', 50) AS longer", 3, 36))
                 .isEqualTo("""
                         one  long
                           1  xxxxxxxxxxxxxxxxxxxxxxxxxxx\u2026
-                        (1 line, 2 of 3 columns; --format csv for all)
+                        (1 row, 2 of 3 columns; --format csv for all)
                         """);
         assertThat(text(
                         "SELECT 1234.56789::DOUBLE, 1e300::DOUBLE, NULL, 2.0::DOUBLE, MAP {'a': 'b', 'c': 'd'} WHERE true",
                         0,
                         500))
-                .contains("1234.57 ", " 1E+300 ", " - ", " 2 ", "  a=b c=d", "(1 line)");
+                .contains("1234.57 ", " 1E+300 ", " - ", " 2 ", "  a=b c=d", "(1 row)");
     }
 
     @Test
-    void shouldLoseNothingInFiles() throws IOException {
+    void shouldWriteLosslessCsvAndJson() throws IOException {
         final String sql =
                 "SELECT 0.1 + 0.2::DOUBLE AS d, 'a \"b\",' AS t, NULL AS n, true AS f, 12345678901234567890::HUGEINT AS h,"
                         + " MAP {'k': 'v'} AS m, 'nan'::DOUBLE AS x, TIMESTAMP '2026-01-02 03:04:05.678' AS s";
@@ -145,29 +144,30 @@ class StoreQueryTest {
         assertThat(written(QueryFormat.JSON, "SELECT 1 WHERE false").strip()).isEqualTo("[]");
     }
 
-    private List<List<Object>> ask(final String sql) {
+    private List<List<Object>> query(final String sql) {
         final List<List<Object>> lines = new ArrayList<>();
-        StoreQuery.ask(store, sql, 0, ParquetStoreIT.answer(lines));
+        StoreQuery.execute(store, sql, 0, ParquetStoreIT.collectingHandler(lines));
         return lines;
     }
 
-    private void assertRefused(final String sql, final String why) {
-        assertThatThrownBy(() -> ask(sql))
+    private void assertRejected(final String sql, final String message) {
+        assertThatThrownBy(() -> query(sql))
                 .isInstanceOf(ResultsException.class)
-                .hasMessageStartingWith(why)
+                .hasMessageStartingWith(message)
                 .extracting(e -> e.getMessage().lines().count())
                 .isEqualTo(1L);
     }
 
     private String written(final QueryFormat format, final String sql) {
         final StringWriter out = new StringWriter();
-        format.write(answer -> StoreQuery.ask(store, sql, 0, answer), new PrintWriter(out), 0, 120);
+        format.write(handler -> StoreQuery.execute(store, sql, 0, handler), new PrintWriter(out), 0, 120);
         return out.toString();
     }
 
     private String text(final String sql, final int limit, final int columns) {
         final StringWriter out = new StringWriter();
-        QueryFormat.TEXT.write(answer -> StoreQuery.ask(store, sql, 0, answer), new PrintWriter(out), limit, columns);
+        QueryFormat.TEXT.write(
+                handler -> StoreQuery.execute(store, sql, 0, handler), new PrintWriter(out), limit, columns);
         return out.toString();
     }
 }

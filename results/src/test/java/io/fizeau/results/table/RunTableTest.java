@@ -32,7 +32,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldSayWhatIsMissingOfAnInterruptedRun() throws Exception {
+    void shouldReportMissingDataOfInterruptedRun() throws Exception {
         final RunFolderBuilder builder = new RunFolderBuilder(temp)
                 .incomplete("interrupted")
                 .transport("tcp-nio", "spinning", "reliable")
@@ -73,20 +73,20 @@ class RunTableTest {
     }
 
     @Test
-    void shouldShowSinglesBesideGatheredSends() {
+    void shouldShowUnbatchedAndBatchedSends() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("tcp-nio", "spinning")
                         .oneWay(0, "tcp-nio", "each", 203_000)
-                        .oneWay(0, "tcp-nio", "gathered", 88e6),
+                        .oneWay(0, "tcp-nio", "batched", 88e6),
                 OutputFormat.TEXT);
         assertThat(text)
                 .containsPattern("sends=each\\ntcp-nio +203k/s")
-                .containsPattern("sends=gathered\\ntcp-nio +88.0M/s +2820 MB/s");
+                .containsPattern("sends=batched\\ntcp-nio +88.0M/s +2820 MB/s");
     }
 
     @Test
-    void shouldKeepRowsApartThatDifferInMoreThanTheTransport() {
+    void shouldSeparateRowsThatDifferInOtherParameters() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
         final String primary = "{\"score\": 1, \"scoreUnit\": \"ns/op\", \"rawDataHistogram\": [[[[9000, 2000]]]]}";
         for (final String server : List.of("process", "thread")) {
@@ -105,7 +105,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldShowWhatIsInAFolderThatWasKilledEarly() throws IOException {
+    void shouldShowRunThatWasKilledBeforeWritingManifest() throws IOException {
         final Path folder =
                 new RunFolderBuilder(temp).closed(0, "tcp-nio", 8310).write();
         Files.delete(folder.resolve("manifest.json"));
@@ -114,7 +114,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldRenderAnyPartOfAManifest() throws IOException {
+    void shouldTolerateMalformedManifestFields() throws IOException {
         final Path folder = fiveTransports(1).write();
         final ObjectMapper json = new ObjectMapper();
         final ObjectNode whole =
@@ -140,7 +140,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldShowTheOpenLoopWithWhatIsMissingAsAtLeast() {
+    void shouldShowCensoredLatenciesAsLowerBounds() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("tcp-nio", "spinning", "reliable")
@@ -154,7 +154,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldMarkAMedianThatRestsOnAForkWithFewMessages() {
+    void shouldMarkValueAsUncertainIfForkHasFewSamples() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("tcp-nio", "spinning")
@@ -165,7 +165,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldCallOnlyThatPercentileALowerBoundThatFallsAmongMissingMessages() {
+    void shouldCensorOnlyPercentilesAmongMissingMessages() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("udp", "spinning")
@@ -191,7 +191,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldClaimNoLatencyAtARateThatWasNotReached() {
+    void shouldOmitLatencyIfRateWasNotReached() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("tcp-nio", "spinning", "reliable")
@@ -202,7 +202,7 @@ class RunTableTest {
     }
 
     @Test
-    void shouldWriteJsonWithNullForWhatIsNotThere() throws IOException {
+    void shouldWriteMissingJsonValuesAsNull() throws IOException {
         final JsonNode json = new ObjectMapper().readTree(render(fiveTransports(2), OutputFormat.JSON));
         assertThat(json.path("schema").asText()).isEqualTo("fizeau.table/2");
         final JsonNode udp = json.path("records")
@@ -222,7 +222,7 @@ class RunTableTest {
         assertThat(text).containsPattern("\\| tcp-nio \\| spinning \\| 8\\.\\d\\d us \\|");
     }
 
-    /** Five transports whose medians vary a little from round to round, each in its own way. */
+    /** Returns a run of five transports whose medians vary slightly between rounds. */
     private RunFolderBuilder fiveTransports(final int rounds) {
         final RunFolderBuilder builder = new RunFolderBuilder(temp)
                 .transport("inproc", "spinning", "reliable", "ordered")
@@ -237,7 +237,7 @@ class RunTableTest {
                     .closed(round, "aeron-ipc", 150 + 10 * (round % 2))
                     .closed(round, "tcp-blocking", 41_000);
             if (round % 2 == 0) {
-                builder.oneWay(round, "tcp-nio", "gathered", 88e6).oneWay(round, "aeron-udp", "gathered", 12.9e6);
+                builder.oneWay(round, "tcp-nio", "batched", 88e6).oneWay(round, "aeron-udp", "batched", 12.9e6);
             }
         }
         return builder.rounds(rounds, rounds);

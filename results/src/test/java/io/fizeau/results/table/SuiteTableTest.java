@@ -34,7 +34,7 @@ class SuiteTableTest {
                     0,
                     "GoodputBenchmark.oneWay",
                     link("loss=1%", congestion),
-                    Map.of("goodput", 14.0, "theory:pftk", 7.0));
+                    Map.of("goodput", 14.0, "model:pftk", 7.0));
         }
 
         assertThat(text()).contains("tcp-nio reno 14.0 Mbit/s 7.00 Mbit/s pftk 2.00 ", "tcp-nio bbr 14.0 Mbit/s - - ");
@@ -46,12 +46,12 @@ class SuiteTableTest {
                 0,
                 "LossRecoveryBenchmark.offered",
                 link("loss=1%", "cubic"),
-                Map.of("hit.estimated:p50", 6e6, "theory:extra.sack", 3.0, "theory:extra.rto", 200.0));
+                Map.of("affected.estimated:p50", 6e6, "model:extra.sack", 3.0, "model:extra.rto", 200.0));
         builder.overLink(
                 0,
                 "LossRecoveryBenchmark.closed",
                 link("loss=1%", "cubic"),
-                Map.of("hit.estimated:p50", 2e8, "theory:extra.rto", 200.0));
+                Map.of("affected.estimated:p50", 2e8, "model:extra.rto", 200.0));
 
         assertThat(text()).contains("3.00 ms sack 2.00 ", "200 ms rto 1.00 ");
     }
@@ -80,20 +80,20 @@ class SuiteTableTest {
 
     @Test
     void shouldShowTheTimeThatSecurityAddsToEachMessage() {
-        builder.figures(
+        builder.customMetrics(
                         0,
                         "SecurityBenchmark.closed",
                         Map.of("transport", "tcp-nio"),
                         1,
                         Map.of("service:p50", 8e3, "service:max", 9e4))
-                .figures(
+                .customMetrics(
                         0,
                         "SecurityBenchmark.closed",
                         Map.of("transport", "tls-nio"),
                         1,
                         Map.of("service:p50", 12e3, "service:max", 9e4))
-                .figures(0, "SecurityBenchmark.oneWay", Map.of("transport", "tcp-nio"), 1_000_000, Map.of())
-                .figures(0, "SecurityBenchmark.oneWay", Map.of("transport", "tls-nio"), 500_000, Map.of());
+                .customMetrics(0, "SecurityBenchmark.oneWay", Map.of("transport", "tcp-nio"), 1_000_000, Map.of())
+                .customMetrics(0, "SecurityBenchmark.oneWay", Map.of("transport", "tls-nio"), 500_000, Map.of());
 
         assertThat(text()).contains(" 4.00 us 1.50 ", "500k/s 1.00 us 0.500 ");
     }
@@ -101,12 +101,12 @@ class SuiteTableTest {
     @Test
     void shouldOrderConnectionsByTheirNumberAndShowTheirMemory() {
         for (String connections : List.of("10000", "900")) {
-            builder.figures(
+            builder.customMetrics(
                     0,
                     "ConnectionBenchmark.echoed",
                     Map.of("transport", "tcp-nio", "connections", connections),
                     123_000,
-                    Map.of("client:memory.heap", 1_500.0, "client:memory.outside", 400.0));
+                    Map.of("client:memory.heap", 1_500.0, "client:memory.offHeap", 400.0));
         }
 
         assertThat(text()).contains("connections=900 tcp-nio 123k/s 1500 B/400 B yes connections=10000 tcp-nio");

@@ -22,47 +22,47 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SweepTableTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private RunFolderBuilder builder;
 
     @BeforeEach
     void setUp() {
-        builder = new RunFolderBuilder(folder).transport("tcp-nio", "spinning", "reliable");
+        builder = new RunFolderBuilder(directory).transport("tcp-nio", "spinning", "reliable");
         builder.manifest().put("profile", "sweep");
     }
 
     @Test
-    void shouldShowLatencyAgainstLoadAndTheHighestRateWithItsBracket() {
-        fork(0, "8000", 20_000, 60_000, "holds", "", true);
-        fork(1, "16000", 40_000, 400_000, "fails", "p99 400.0 us, limit p99=100us", true);
-        fork(2, "11310", 21_000, 80_000, "holds", "", true);
-        fork(3, "11310", 23_000, 120_000, "fails", "p99 120.0 us, limit p99=100us", true);
-        fork(4, "32000", 90_000, 900_000, "fails", "sent 61.0 % of the rate", false);
-        sweep("DISPUTED", 8_000, 16_000.0, "p99 400.0 us, limit p99=100us");
+    void shouldShowLatencyVersusLoadAndMaxRateWithBracket() {
+        fork(0, "8000", 20_000, 60_000, "pass", "", true);
+        fork(1, "16000", 40_000, 400_000, "fail", "p99 400.0 us, limit p99=100us", true);
+        fork(2, "11310", 21_000, 80_000, "pass", "", true);
+        fork(3, "11310", 23_000, 120_000, "fail", "p99 120.0 us, limit p99=100us", true);
+        fork(4, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate", false);
+        sweep("INCONSISTENT", 8_000, 16_000.0, "p99 400.0 us, limit p99=100us");
 
         final String text = OutputFormat.TEXT.write(table(), true);
 
-        assertThat(text).startsWith("test: LOOPBACK, latency against load, limit p99=100us\n");
+        assertThat(text).startsWith("test: LOOPBACK, latency vs. load, limit p99=100us\n");
         assertThat(text).contains("tcp-nio, 32 B, spinning\n");
         assertThat(text.lines().filter(line -> line.matches(" *(8000|11.31k|16k|32k) .*")))
                 .hasSize(4)
                 .satisfiesExactly(
                         line -> assertThat(line).contains("20.0 us", "60.0 us", " 1  holds"),
-                        line -> assertThat(line).contains("22.0 us", "disputed (held in 1 of 2): p99 120.0 us"),
+                        line -> assertThat(line).contains("22.0 us", "disputed (sustained in 1 of 2): p99 120.0 us"),
                         line -> assertThat(line).contains("fails: p99 400.0 us, limit p99=100us"),
                         line -> assertThat(line)
                                 .contains("  -  ", "fails: sent 61.0 %")
                                 .doesNotContain("900 us"));
         assertThat(text.replaceAll("\\s+", " "))
                 .contains(
-                        "highest 8000/s: 8000/s held in all its forks, 16k/s failed in all (last fork: p99 400.0 us, limit p99=100us)")
+                        "max rate 8000/s: 8000/s was sustained by all forks, 16k/s failed in all (last fork: p99 400.0 us, limit p99=100us)")
                 .contains("the uncertainty is 100 %");
     }
 
     @Test
-    void shouldSayWhenTheGeneratorWasTheLimit() {
-        fork(0, "8000", 20_000, 60_000, "holds", "", true);
+    void shouldReportLoadGeneratorAsBottleneck() {
+        fork(0, "8000", 20_000, 60_000, "pass", "", true);
         sweep("FOUND", 8_000, 8_400.0, "the generator was late: p99 20.0 us");
 
         assertThat(table().isValid()).isTrue();
@@ -70,26 +70,26 @@ class SweepTableTest {
     }
 
     @Test
-    void shouldSayWhenNothingHeldOrTheSweepWasStopped() {
-        fork(0, "1000", 20_000, 60_000, "fails", "p99 60.0 us, limit p99=10us", true);
-        sweep("NONE_HELD", 0, 1_000.0, "p99 60.0 us, limit p99=10us");
+    void shouldReportNoSustainedRateAndInterruptedSweep() {
+        fork(0, "1000", 20_000, 60_000, "fail", "p99 60.0 us, limit p99=10us", true);
+        sweep("NONE_SUSTAINED", 0, 1_000.0, "p99 60.0 us, limit p99=10us");
         assertThat(OutputFormat.TEXT.write(table(), true).replaceAll("\\s+", " "))
                 .contains(
-                        "highest none: no rate held in all its forks, and from 1000/s on all failed (last fork: p99 60.0 us");
+                        "max rate none: no rate was sustained by all forks, and all forks failed at 1000/s and above (last fork: p99 60.0 us");
 
         builder.incomplete("interrupted after 1 forks");
         sweep("UNFINISHED", 0, null, "");
         assertThat(OutputFormat.TEXT.write(table(), true))
                 .startsWith("*** INCOMPLETE: interrupted after 1 forks ***")
-                .contains("not found yet: nothing held");
+                .contains("not found yet: no rate sustained");
     }
 
     @Test
-    void shouldNotCallARateTheHighestThatMayNotBeBelieved() throws Exception {
-        fork(0, "8000", 20_000, 60_000, "holds", "", true);
-        fork(1, "16000", 21_000, 70_000, "holds", "", true);
+    void shouldNotReportInvalidRateAsMax() throws Exception {
+        fork(0, "8000", 20_000, 60_000, "pass", "", true);
+        fork(1, "16000", 21_000, 70_000, "pass", "", true);
         builder.note("allowedCpus", "0").note("clientWaits", "spin").note("serverWaits", "spin");
-        fork(2, "32000", 90_000, 900_000, "fails", "sent 61.0 % of the rate", false);
+        fork(2, "32000", 90_000, 900_000, "fail", "sent 61.0 % of the rate", false);
         sweep("FOUND", 16_000, 32_000.0, "sent 61.0 % of the rate");
 
         assertThat(table().isValid()).isTrue();
@@ -100,7 +100,7 @@ class SweepTableTest {
                         line -> assertThat(line).endsWith(" 1  INVALID, holds"),
                         line -> assertThat(line).contains(" 1  fails: sent 61.0 %"));
         assertThat(text.replaceAll("\\s+", " "))
-                .contains("highest 8000/s is the highest valid rate; 16k/s held in all its forks, but is"
+                .contains("max rate 8000/s is the highest valid rate; 16k/s was sustained by all forks, but is"
                         + " INVALID; 32k/s failed in all")
                 .contains("tcp-nio, 32 B, at 16k/s: INVALID: 2 spinning threads (1 client, 1 server) on 1 CPU");
         assertThat(OutputFormat.CSV
@@ -114,7 +114,7 @@ class SweepTableTest {
                 .readTree(OutputFormat.JSON.write(table(), true))
                 .path("curves")
                 .path(0);
-        assertThat(curve.path("highestHeldPerSecond").asDouble()).isEqualTo(8_000);
+        assertThat(curve.path("maxSustainedPerSecond").asDouble()).isEqualTo(8_000);
         assertThat(curve.path("points").path(1).path("valid").asBoolean(true)).isFalse();
 
         sweep("FOUND", 0, 32_000.0, "");
@@ -122,47 +122,47 @@ class SweepTableTest {
     }
 
     @Test
-    void shouldFindNoSustainableRateWhereNoneThatHeldMayBeBelieved() {
-        fork(0, "8000", 20_000, 60_000, "holds", "", true);
+    void shouldFindNoRateIfAllSustainedRatesAreInvalid() {
+        fork(0, "8000", 20_000, 60_000, "pass", "", true);
         builder.note("clientWaits", "spin").note("serverWaits", "spin").note("allowedCpus", "0");
         sweep("NO_LIMIT", 8_000, null, "");
 
         assertThat(table().isValid()).isFalse();
         assertThat(OutputFormat.TEXT.write(table(), true).replaceAll("\\s+", " "))
-                .contains("highest no valid rate: 8000/s held in all its forks, but is INVALID")
+                .contains("max rate no valid rate: 8000/s was sustained by all forks, but is INVALID")
                 .contains("2 spinning threads (1 client, 1 server) on 1 CPU");
     }
 
     @Test
-    void shouldNotDoubtAFailureForWhatMadeItFail() {
-        fork(0, "8000", 20_000, 60_000, "holds", "", true);
+    void shouldNotInvalidateFailedRateForItsOverload() {
+        fork(0, "8000", 20_000, 60_000, "pass", "", true);
         builder.openLoop(1, "tcp-nio", "16000", 10_000, 6_000, 0, 20_000, 60_000);
-        builder.note("sweep", "fails")
-                .note("sweepWhy", "sent 61.0 % of the rate")
-                .note("sweepRateKept", "false");
+        builder.note("sweep", "fail")
+                .note("sweepReason", "sent 61.0 % of the rate")
+                .note("sweepRateAchieved", "false");
         sweep("FOUND", 8_000, 16_000.0, "sent 61.0 % of the rate");
         assertThat(table().isValid()).isTrue();
         assertThat(OutputFormat.TEXT.write(table(), true))
-                .contains("8000/s: 8000/s held")
+                .contains("8000/s: 8000/s was sustained")
                 .doesNotContain("at 16k/s: INVALID");
     }
 
     @Test
-    void shouldNameATransportThatDidNotPassItsKit() {
-        builder.kit(0, "FAILED", "loses messages");
-        fork(0, "1000", 20_000, 60_000, "holds", "", true);
+    void shouldReportTransportThatFailedTck() {
+        builder.tck(0, "FAILED", "loses messages");
+        fork(0, "1000", 20_000, 60_000, "pass", "", true);
         sweep("NO_LIMIT", 1_000, null, "");
 
         assertThat(table().isValid()).isFalse();
         assertThat(OutputFormat.TEXT.write(table(), true))
                 .contains("tcp-nio, 32 B: INVALID: conformance tests failed: loses messages");
-        assertThat(OutputFormat.MARKDOWN.write(table(), true)).contains("| offered/s |", "- highest: over 1000/s");
+        assertThat(OutputFormat.MARKDOWN.write(table(), true)).contains("| offered/s |", "- max rate: over 1000/s");
     }
 
     @Test
-    void shouldGiveTheSameToPrograms() throws Exception {
-        fork(0, "8k", 20_000, 60_000, "holds", "", true);
-        fork(1, "16k", 40_000, 400_000, "fails", "sent 61.0 % of the rate", false);
+    void shouldWriteCsvAndJson() throws Exception {
+        fork(0, "8k", 20_000, 60_000, "pass", "", true);
+        fork(1, "16k", 40_000, 400_000, "fail", "sent 61.0 % of the rate", false);
         sweep("FOUND", 8_000, 8_300.0, "sent 61.0 % of the rate");
 
         assertThat(OutputFormat.CSV.write(table(), true).lines())
@@ -177,7 +177,7 @@ class SweepTableTest {
                 .readTree(OutputFormat.JSON.write(table(), true))
                 .path("curves")
                 .path(0);
-        assertThat(curve.path("highestHeldPerSecond").asDouble()).isEqualTo(8_000);
+        assertThat(curve.path("maxSustainedPerSecond").asDouble()).isEqualTo(8_000);
         assertThat(curve.path("points")).hasSize(2);
         assertThat(curve.path("points").path(0).path("p99Ns").path("median").asDouble())
                 .isEqualTo(60_000);
@@ -187,40 +187,41 @@ class SweepTableTest {
 
     @ParameterizedTest
     @CsvSource({"800, 830, DISAGREE", "7900, 8200, agree"})
-    void shouldUseAllPartsAndReportWhetherTheyAgree(final double held, final double failed, final String word)
+    void shouldUseAllPartsAndReportWhetherTheyAgree(final double sustained, final double failed, final String agreement)
             throws IOException {
-        Files.writeString(folder.resolve("job.json"), "{\"parts\": 2}");
+        Files.writeString(directory.resolve("job.json"), "{\"parts\": 2}");
         writePart(0, 8_000, 8_300);
-        writePart(1, held, failed);
+        writePart(1, sustained, failed);
 
-        final SweepTable table = SweepTable.of(RunReader.read(folder));
+        final SweepTable table = SweepTable.of(RunReader.read(directory));
 
         assertThat(table.curves()).singleElement().satisfies(curve -> {
-            assertThat(curve.highestPerSecond()).isEqualTo(held);
+            assertThat(curve.maxSustainedPerSecond()).isEqualTo(sustained);
             assertThat(curve.points()).hasSize(2);
         });
         assertThat(OutputFormat.TEXT.write(table, true))
-                .containsIgnoringWhitespaces("The 2 parts " + word, "part 0 held 8000/s and failed at 8300/s");
+                .containsIgnoringWhitespaces(
+                        "The 2 parts " + agreement, "part 0 sustained 8000/s and failed at 8300/s");
     }
 
-    private void writePart(final int part, final double held, final double failed) {
-        builder = new RunFolderBuilder(folder.resolve("parts/" + part + "/run")).transport("tcp-nio", "spinning");
-        fork(0, Long.toString((long) held), 20_000, 60_000, "holds", "", true);
-        sweep("FOUND", held, failed, "");
+    private void writePart(final int part, final double sustained, final double failed) {
+        builder = new RunFolderBuilder(directory.resolve("parts/" + part + "/run")).transport("tcp-nio", "spinning");
+        fork(0, Long.toString((long) sustained), 20_000, 60_000, "pass", "", true);
+        sweep("FOUND", sustained, failed, "");
         builder.write();
     }
 
     @Test
     void shouldSeparateAndNameVariantsAndImpairments() {
-        final ArrayNode edges = builder.manifest().putObject("sweep").putArray("edges");
+        final ArrayNode brackets = builder.manifest().putObject("sweep").putArray("brackets");
         for (final String variant : List.of("g1", "zgc")) {
             for (final String impair : List.of("delay=1ms", "delay=9ms")) {
                 builder.useVariant(variant);
-                fork(0, "1000", 20_000, 60_000, "holds", "", true);
-                final ObjectNode params = ((ObjectNode) builder.manifest().at("/forks/" + edges.size() + "/params"))
+                fork(0, "1000", 20_000, 60_000, "pass", "", true);
+                final ObjectNode params = ((ObjectNode) builder.manifest().at("/forks/" + brackets.size() + "/params"))
                         .put("impair", impair);
-                edges.addObject()
-                        .put("heldPerSecond", 1_000)
+                brackets.addObject()
+                        .put("sustainedPerSecond", 1_000)
                         .set("params", params.deepCopy().without("rate"));
             }
         }
@@ -246,29 +247,29 @@ class SweepTableTest {
             final double p50Ns,
             final double p99Ns,
             final String verdict,
-            final String why,
-            final boolean isRateKept) {
+            final String reason,
+            final boolean isRateReached) {
         builder.openLoop(round, "tcp-nio", rate, 10_000, 10_000, 0, p50Ns, p99Ns);
         final ArrayNode forks = (ArrayNode) builder.manifest().get("forks");
         ((ObjectNode) forks.get(forks.size() - 1))
                 .putObject("notes")
                 .put("sweep", verdict)
-                .put("sweepWhy", why)
-                .put("sweepRateKept", Boolean.toString(isRateKept));
+                .put("sweepReason", reason)
+                .put("sweepRateAchieved", Boolean.toString(isRateReached));
     }
 
-    private void sweep(final String state, final double held, final @Nullable Double failed, final String why) {
+    private void sweep(final String state, final double sustained, final @Nullable Double failed, final String reason) {
         final ObjectNode params = (ObjectNode)
                 builder.manifest().get("forks").get(0).get("params").deepCopy();
         params.remove("rate");
         final ObjectNode sweep = builder.manifest().putObject("sweep");
         sweep.putArray("slo").add("p99=100us");
         sweep.put("precision", 0.05).put("repeats", 3);
-        final ObjectNode edge = sweep.putArray("edges").addObject();
-        edge.set("params", params);
-        edge.put("heldPerSecond", held)
+        final ObjectNode bracket = sweep.putArray("brackets").addObject();
+        bracket.set("params", params);
+        bracket.put("sustainedPerSecond", sustained)
                 .put("failedPerSecond", failed)
                 .put("state", state)
-                .put("why", why);
+                .put("reason", reason);
     }
 }

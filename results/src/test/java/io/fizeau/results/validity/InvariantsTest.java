@@ -36,7 +36,7 @@ class InvariantsTest {
         "PART_EXCEEDS_WHOLE, service:p50, response:p50",
         "PART_EXCEEDS_WHOLE, corrected.low:p99, response:p99",
         "PART_EXCEEDS_WHOLE, failover:detection, failover:gap",
-        "COUNTERS_INCONSISTENT, ledger:accepted, ledger:due",
+        "COUNTERS_INCONSISTENT, messages:accepted, messages:scheduled",
         "LINK_RATE_EXCEEDED, goodput, unrelated"
     })
     void shouldInvalidateWithoutClamping(final FindingKind kind, final String metric, final String limit) {
@@ -82,7 +82,7 @@ class InvariantsTest {
             final String guarantee, final String server, final double perSecond, final boolean isValid) {
         final Run run = RunReader.read(new RunFolderBuilder(temp)
                 .transport("any", "spinning", guarantee)
-                .oneWay(0, "any", "gathered", perSecond)
+                .oneWay(0, "any", "batched", perSecond)
                 .note("link", "tun")
                 .note("link.status", "OK")
                 .note("impairment", "rate=10mbit")

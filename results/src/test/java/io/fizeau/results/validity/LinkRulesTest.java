@@ -22,26 +22,26 @@ class LinkRulesTest {
     }
 
     @Test
-    void shouldBelieveARowOverALinkThatDidWhatItWasAskedTo() {
+    void shouldAcceptRowOverFaultlessLink() {
         builder.closed(0, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "ok");
         assertThat(validity().reasons()).isEmpty();
     }
 
     @Test
-    void shouldNotBelieveARowIfPacketsVanishedInASingleFork() {
+    void shouldInvalidateRowIfLinkLostPacketsInOneFork() {
         builder.closed(0, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "3 packets vanished");
         builder.closed(1, "tcp-nio", 8000).note("link", "tun").note("link.verdict", "ok");
         assertThat(validity().reasons()).containsExactly("emulated link: 3 packets vanished");
     }
 
     @Test
-    void shouldNotBelieveALinkWithoutAVerdict() {
+    void shouldInvalidateRowWithoutLinkReport() {
         builder.closed(0, "tcp-nio", 8000).note("link", "tun");
         assertThat(validity().reasons()).containsExactly("emulated link: no report");
     }
 
     @Test
-    void shouldNotCallAMessageLostThatABadLinkMadeLate() {
+    void shouldOnlyWarnOfMissedDeadlineOverImpairedLink() {
         builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning", "reliable");
         builder.openLoop(0, "tcp-nio", "1k", 10_000, 9_999, 1, 8_000, 9_000)
                 .note("link", "tun")
@@ -52,7 +52,7 @@ class LinkRulesTest {
     }
 
     @Test
-    void shouldRemarkDatagramsThatTheReceiverHadNoRoomFor() {
+    void shouldWarnOfReceiveBufferOverrun() {
         builder.closed(0, "tcp-nio", 8000)
                 .note("link", "tun")
                 .note("link.verdict", "ok")

@@ -26,9 +26,9 @@ class ValidityRulesTest {
     }
 
     @Test
-    void shouldFindNothingWrongWithAWholeRow() {
+    void shouldHaveNoFindingsForCompleteRow() {
         builder.closed(0, "tcp-nio", 8000).closed(1, "tcp-nio", 8000);
-        assertThat(first()).isEqualTo(new Validity(List.of()));
+        assertThat(firstRowValidity()).isEqualTo(new Validity(List.of()));
     }
 
     @Test
@@ -36,7 +36,7 @@ class ValidityRulesTest {
         builder.closed(0, "tcp-nio", 8000)
                 .failed(1, RunFolderBuilder.CLOSED, "tcp-nio", "peer closed")
                 .failed(2, RunFolderBuilder.CLOSED, "tcp-nio", "peer closed");
-        assertThat(first().reasons()).containsExactly("2 of 3 forks failed: peer closed");
+        assertThat(firstRowValidity().reasons()).containsExactly("2 of 3 forks failed: peer closed");
     }
 
     @Test
@@ -46,7 +46,8 @@ class ValidityRulesTest {
         addWarmUp(2, "warmup:timedOut", 0);
         addWarmUp(3, "warmup:timedOut", 1);
 
-        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.WARM_UP_UNSETTLED, 2L, 4));
+        assertThat(firstRowValidity().findings())
+                .containsExactly(Finding.warning(FindingKind.WARM_UP_UNSETTLED, 2L, 4));
     }
 
     private void addWarmUp(final int round, final String label, final double value) {
@@ -61,111 +62,111 @@ class ValidityRulesTest {
     }
 
     @Test
-    void shouldRemarkIterationsThatDoNotCount() {
+    void shouldWarnOfIterationsWithoutScore() {
         builder.closed(0, "tcp-nio", "32", "[[8000, 2000]]", "[]", "[[8000, 2000]]");
-        assertThat(first().reasons()).isEmpty();
-        assertThat(first().warnings()).containsExactly("1 of 3 iterations have no score and are excluded");
+        assertThat(firstRowValidity().reasons()).isEmpty();
+        assertThat(firstRowValidity().warnings()).containsExactly("1 of 3 iterations have no score and are excluded");
     }
 
     @Test
-    void shouldNameRoundsInWhichOnlyOthersRan() {
+    void shouldReportMissingRounds() {
         builder.closed(0, "tcp-nio", 8000)
                 .closed(0, "aeron-udp", "32", "[[7000, 2000]]")
                 .closed(1, "aeron-udp", "32", "[[7000, 2000]]")
                 .closed(2, "aeron-udp", "32", "[[7000, 2000]]");
-        assertThat(first().reasons()).containsExactly("2 forks missing: no fork in round 2, 3");
+        assertThat(firstRowValidity().reasons()).containsExactly("2 forks missing: no fork in round 2, 3");
     }
 
     @Test
-    void shouldNotMissForksOfASuiteThatTakesPartInFewerRounds() {
-        builder.closed(0, "tcp-nio", 8000).closed(1, "tcp-nio", 8000).oneWay(0, "tcp-nio", "gathered", 1e6);
+    void shouldAcceptSuiteThatRunsInFewerRounds() {
+        builder.closed(0, "tcp-nio", 8000).closed(1, "tcp-nio", 8000).oneWay(0, "tcp-nio", "batched", 1e6);
         final Run run = read();
         assertThat(run.rows()).allMatch(row -> Validity.of(run, row).isValid());
     }
 
     @Test
-    void shouldCallARunThatStoppedBeforeItsLastRoundInvalid() {
+    void shouldInvalidateRunThatStoppedEarly() {
         builder.incomplete("interrupted")
                 .closed(0, "tcp-nio", 8000)
                 .closed(1, "tcp-nio", 8000)
                 .rounds(6, 2);
-        assertThat(first().reasons()).containsExactly("forks missing: the run stopped after 2 of 6 rounds");
+        assertThat(firstRowValidity().reasons()).containsExactly("forks missing: the run stopped after 2 of 6 rounds");
     }
 
     @Test
-    void shouldCallARateThatWasNotReachedInvalid() {
+    void shouldInvalidateRowIfRateWasNotReached() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 9_940, 0, 9_000, 30_000);
-        assertThat(first().reasons()).singleElement().asString().contains("rate not reached", "99.4 %");
+        assertThat(firstRowValidity().reasons()).singleElement().asString().contains("rate not reached", "99.4 %");
     }
 
     @Test
-    void shouldNotTakeABacklogWorkedOffAfterwardsForARateThatWasReached() {
+    void shouldNotCountBacklogDrainedAfterwardsAsRateReached() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000, 1_000, 400);
-        assertThat(first().reasons()).singleElement().asString().contains("rate not reached", "96.0 %");
+        assertThat(firstRowValidity().reasons()).singleElement().asString().contains("rate not reached", "96.0 %");
     }
 
     @Test
-    void shouldBlameALateGeneratorAndNotTheTransport() {
+    void shouldAttributeScheduleLagToLoadGenerator() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000, 11_000);
-        assertThat(first().warnings()).singleElement().asString().contains("schedule lag", "11.0 us at p99");
+        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("schedule lag", "11.0 us at p99");
     }
 
     @Test
-    void shouldSayThatTheLatestMessageStandsForAP99OfTooFew() {
+    void shouldUseMaxScheduleLagIfThereIsNoP99() {
         builder.openLoop(0, "tcp-nio", "10k", 500, 500, 0, 9_000, 100_000, -12_000);
-        assertThat(first().warnings()).singleElement().asString().contains("12.0 us at max");
+        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("12.0 us at max");
         builder.openLoop(1, "tcp-nio", "10k", 500, 500, 0, 9_000, 100_000, 11_000);
-        assertThat(first().warnings()).singleElement().asString().contains("12.0 us at max in 2 of 2");
+        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("12.0 us at max in 2 of 2");
     }
 
     @Test
-    void shouldForgiveLatenessThatIsNoMoreThanALookForAnAnswer() {
+    void shouldIgnoreNegligibleScheduleLag() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000, 9_000);
-        assertThat(first().isValid()).isTrue();
+        assertThat(firstRowValidity().isValid()).isTrue();
     }
 
     @Test
-    void shouldOnlyRemarkWhatOneForkInFourShows() {
+    void shouldOnlyWarnIfOneForkInFourIsAffected() {
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 9_000, 0, 9_000, 30_000)
                 .openLoop(1, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000)
                 .openLoop(2, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000)
                 .openLoop(3, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000);
-        assertThat(first().reasons()).isEmpty();
-        assertThat(first().warnings()).singleElement().asString().contains("1 of 4 forks");
+        assertThat(firstRowValidity().reasons()).isEmpty();
+        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("1 of 4 forks");
     }
 
     @Test
-    void shouldHoldAReliableTransportToItsWordInTheLedger() {
+    void shouldInvalidateReliableTransportThatMissedDeadline() {
         builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning", "reliable");
         builder.openLoop(0, "tcp-nio", "10k", 10_000, 9_999, 1, 9_000, 30_000);
-        assertThat(first().reasons()).containsExactly("1 message without a response before the deadline");
+        assertThat(firstRowValidity().reasons()).containsExactly("1 message without a response before the deadline");
     }
 
     @Test
-    void shouldBelieveOnlyATransportThatPassedTheKit() {
-        builder.kit(0, "FAILED", "shouldKeepOrder").closed(0, "tcp-nio", 8000);
-        assertThat(first().reasons()).containsExactly("conformance tests failed: shouldKeepOrder");
-        builder.kit(0, "NOT_RUN", "--no-check");
-        assertThat(first().reasons()).containsExactly("conformance tests not run: --no-check");
+    void shouldInvalidateTransportThatDidNotPassTck() {
+        builder.tck(0, "FAILED", "shouldKeepOrder").closed(0, "tcp-nio", 8000);
+        assertThat(firstRowValidity().reasons()).containsExactly("conformance tests failed: shouldKeepOrder");
+        builder.tck(0, "NOT_RUN", "--no-check");
+        assertThat(firstRowValidity().reasons()).containsExactly("conformance tests not run: --no-check");
     }
 
     @Test
-    void shouldNotBelieveATransportThatTheManifestDoesNotKnow() {
+    void shouldInvalidateTransportMissingFromManifest() {
         builder.closed(0, "other", 8000);
-        assertThat(first().reasons()).containsExactly("the manifest does not list this transport");
+        assertThat(firstRowValidity().reasons()).containsExactly("the manifest does not list this transport");
     }
 
     @Test
-    void shouldSayWhyATransportCannotRun() {
+    void shouldReportWhyTransportIsUnavailable() {
         builder.unavailable(0, "no room in /dev/shm").failed(0, RunFolderBuilder.CLOSED, "tcp-nio", "");
-        assertThat(first().reasons())
+        assertThat(firstRowValidity().reasons())
                 .containsExactly("transport unavailable: no room in /dev/shm", "1 of 1 fork failed: no reason given");
     }
 
     @Test
-    void shouldNotBelieveAForkThatMeasuredNothing() {
+    void shouldInvalidateForkWithoutSamples() {
         builder.closed(0, "tcp-nio", "32", "[]", "[]");
-        assertThat(first().reasons()).containsExactly("nothing was measured in 1 of 1 fork");
+        assertThat(firstRowValidity().reasons()).containsExactly("nothing was measured in 1 of 1 fork");
         builder.oneWay(0, "tcp-nio", "each", 0, 0).oneWay(1, "tcp-nio", "each", 1, 2);
         final Run run = read();
         assertThat(Validity.of(run, run.rows().get(1)).reasons())
@@ -173,13 +174,13 @@ class ValidityRulesTest {
     }
 
     @Test
-    void shouldNotBelieveALossOfWhoPromisedToBeReliable() {
+    void shouldInvalidateMessageLossOnlyForReliableTransport() {
         final String lost = "{\"lost\": {\"score\": 3, \"scoreUnit\": \"#\", \"rawData\": [[1, 2, \"NaN\"]]}}";
         final String primary = "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[5]]}";
         builder.transport("tcp-lossless", "spinning", "reliable")
                 .fork(0, RunFolderBuilder.ONE_WAY, Map.of("transport", "tcp-nio"), "thrpt", primary, lost)
                 .fork(0, RunFolderBuilder.ONE_WAY, Map.of("transport", "tcp-lossless"), "thrpt", primary, lost);
-        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.MESSAGES_LOST, 3L));
+        assertThat(firstRowValidity().findings()).containsExactly(Finding.warning(FindingKind.MESSAGES_LOST, 3L));
         final Run run = read();
         assertThat(Validity.of(run, run.rows().get(1)).reasons()).containsExactly("3 messages lost");
     }
@@ -187,27 +188,28 @@ class ValidityRulesTest {
     @Test
     void shouldWarnOfForksThatDrift() {
         builder.oneWay(0, "tcp-nio", "each", 100, 100, 100, 130, 130, 130);
-        assertThat(first().warnings())
+        assertThat(firstRowValidity().warnings())
                 .containsExactly("not steady: in 1 of 1 fork the second half differs from the first by more than 20 %");
     }
 
     @Test
-    void shouldMerelyWarnOfOneForkThatFailedAmongMany() {
+    void shouldOnlyWarnOfOneFailedForkAmongMany() {
         for (int round = 0; round < 4; round++) {
             builder.closed(round, "tcp-nio", 8000);
         }
         builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "peer closed");
-        assertThat(first().findings()).containsExactly(Finding.warning(FindingKind.FORKS_FAILED, 1, 5, "peer closed"));
+        assertThat(firstRowValidity().findings())
+                .containsExactly(Finding.warning(FindingKind.FORKS_FAILED, 1, 5, "peer closed"));
     }
 
     @Test
     void shouldNotJudgeSteadinessByAFewIterations() {
         builder.oneWay(0, "tcp-nio", "each", 100, 100, 100, 200, 200);
-        assertThat(first().isValid()).isTrue();
+        assertThat(firstRowValidity().isValid()).isTrue();
     }
 
     @Test
-    void shouldAskNoManifestOfAPlainJmhFile() throws IOException {
+    void shouldNotRequireManifestForPlainJmhFile() throws IOException {
         final Path file = Files.writeString(temp.resolve("r.json"), """
                 [{"benchmark": "a.B.c", "mode": "avgt", "params": {"transport": "x"},
                   "primaryMetric": {"score": 2.0, "scoreUnit": "us/op", "rawData": [[1.0]]}}]""");
@@ -219,17 +221,17 @@ class ValidityRulesTest {
     void shouldInvalidateARowWhoseClientAndServerRanOnDifferentJvms() {
         builder.closed(0, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1").note("serverJvm", "17.0.15 G1");
         builder.closed(1, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1");
-        assertThat(first().findings()).isEmpty();
+        assertThat(firstRowValidity().findings()).isEmpty();
 
         builder.closed(2, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1").note("serverJvm", "17.0.15 Serial");
-        assertThat(first().findings())
+        assertThat(firstRowValidity().findings())
                 .containsExactly(Finding.invalid(FindingKind.JVM_MISMATCH, "17.0.15 G1", "17.0.15 Serial"));
     }
 
     @Test
     void shouldExposeKindSeverityAndValuesAsJson() {
         builder.failed(0, RunFolderBuilder.CLOSED, "tcp-nio", "$1 {forks}");
-        assertThat(first().fields())
+        assertThat(firstRowValidity().fields())
                 .hasToString("{\"valid\":false,\"findings\":[{\"kind\":\"FORKS_FAILED\",\"severity\":\"INVALID\","
                         + "\"values\":{\"failed\":1,\"forks\":1,\"reason\":\"$1 {forks}\"},"
                         + "\"text\":\"1 of 1 fork failed: $1 {forks}\"}]}");
@@ -239,7 +241,7 @@ class ValidityRulesTest {
         return RunReader.read(builder.write());
     }
 
-    private Validity first() {
+    private Validity firstRowValidity() {
         final Run run = read();
         return Validity.of(run, run.rows().get(0));
     }

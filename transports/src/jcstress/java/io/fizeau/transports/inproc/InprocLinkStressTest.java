@@ -1,7 +1,6 @@
 package io.fizeau.transports.inproc;
 
 import io.fizeau.core.address.Channel;
-import io.fizeau.transports.inproc.InprocConnection.InprocLink;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Expect;
@@ -10,30 +9,33 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/** One end sends and goes, the other looks whether it has gone and then reads. Results: gone, messages found. */
+/**
+ * One side sends and closes; the other reads the closed flag and then the ring. The results are the flag and the
+ * message count.
+ */
 @JCStressTest
 @Outcome(
         id = {"0, 0", "0, 1", "1, 1"},
         expect = Expect.ACCEPTABLE,
-        desc = "not gone yet, or gone and its message found")
-@Outcome(id = "1, 0", expect = Expect.FORBIDDEN, desc = "gone, and its last message lost")
+        desc = "not closed yet, or closed and the message was received")
+@Outcome(id = "1, 0", expect = Expect.FORBIDDEN, desc = "closed, but the last message was lost")
 @State
 public class InprocLinkStressTest {
     private static final Channel ADDRESS = new Channel("inproc:stress", 0);
 
     private final InprocLink link = new InprocLink(ADDRESS, 64);
 
-    /** The connecting end. */
+    /** The client. */
     @Actor
-    public void sendAndGo() {
+    public void sendAndClose() {
         link.outbound(false).write(1, new UnsafeBuffer(new byte[8]), 0, 8);
-        link.leave(false);
+        link.closeSide(false);
     }
 
-    /** The listening end. */
+    /** The server. */
     @Actor
-    public void lookAndRead(final II_Result result) {
-        result.r1 = link.isPeerGone(true) ? 1 : 0;
+    public void checkClosedAndRead(final II_Result result) {
+        result.r1 = link.isPeerClosed(true) ? 1 : 0;
         result.r2 = link.inbound(true).read((type, buffer, offset, length) -> {});
     }
 }

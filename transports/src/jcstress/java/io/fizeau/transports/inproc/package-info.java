@@ -1,2 +1,2 @@
-/** Stress tests of what the two ends of a link share. */
+/** Stress tests of the state shared by both sides of an in-process connection. */
 package io.fizeau.transports.inproc;

@@ -1,2 +1,2 @@
-/** Stress tests of what threads share around a connection's life. */
+/** Stress tests of the connection lifecycle. */
 package io.fizeau.transports.loop;

@@ -1,2 +1,2 @@
-/** Stress tests of what the two ends of a link share. */
+/** Stress tests of the shared memory transport. */
 package io.fizeau.transports.shm;

@@ -5,10 +5,10 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
@@ -20,10 +20,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A publication to the peer and the image of the peer's publication to us.
+ * A connection that consists of a publication to the peer and the image of the peer's publication.
  *
- * <p>The thread that polls the node opens the connection, delivers its messages and reports its end. Any thread may close it;
- * that takes effect for the sender at once, and for the handler when the polling thread comes by.
+ * <p>The polling thread opens the connection, delivers its messages and reports its close. Any thread may close it.
+ * That affects sends immediately, and the handler is notified by the next poll.
  */
 final class AeronConnection extends BaseConnection implements ControlledFragmentHandler {
     /** An estimate for the publication and the image, in the client and in an embedded driver. */
@@ -31,35 +31,35 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     private final MemoryAccount memory = new MemoryAccount();
     private final AeronNode node;
-    final @Nullable DriverLink link;
+    final @Nullable DriverClient link;
     private final ConnectionHandler handler;
-    private final @Nullable AeronListener listener; // null at the connecting end
+    private final @Nullable AeronListener listener; // null on the client side
 
     // Written by the polling thread.
     private @Nullable Image image;
-    private @Nullable Reassembly reassembly;
+    private @Nullable MessageAssembler reassembly;
     private int partialFragments;
     private int fullFragmentBytes;
     private boolean isAssembling;
     private long unconnectedSinceNs;
-    private boolean isMet;
-    private boolean isReported;
+    private boolean wasOpened;
+    private boolean isCloseReported;
 
-    private volatile @Nullable Outbound outbound; // the polling thread, and null again by whoever closes
-    private volatile ConnectionState state = ConnectionState.CONNECTING; // under this object's lock
-    private volatile @Nullable CloseReason closeReason; // under this object's lock
+    private volatile @Nullable AeronSender outbound; // set by the polling thread, cleared by the closing thread
+    private volatile ConnectionState state = ConnectionState.CONNECTING; // written under this monitor
+    private volatile @Nullable CloseReason closeReason; // written under this monitor
 
-    private volatile boolean isOutputShut; // the sending thread
+    private volatile boolean isOutputShutdown; // written by the sending thread
 
-    private @Nullable Outbound retired; // under this object's lock
+    private @Nullable AeronSender retiredOutbound; // guarded by this
 
     AeronConnection(
             final AeronNode node,
-            final @Nullable DriverLink link,
+            final @Nullable DriverClient link,
             final ConnectionHandler handler,
             final Address remote,
             final @Nullable AeronListener listener) {
-        super(remote, node.driving(), node.config.driver().maxMessageBytes());
+        super(remote, node.threadingMode(), node.config.driver().maxMessageBytes());
         this.node = node;
         this.link = link;
         this.handler = handler;
@@ -68,31 +68,33 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        final Outbound out = outbound;
-        return out == null ? unable() : out.send(buffer, offset, length);
+        final AeronSender out = outbound;
+        return out == null ? notOpenStatus() : out.send(buffer, offset, length);
     }
 
     @Override
     public SendStatus flush() {
-        final Outbound out = outbound;
-        return out == null ? unable() : out.flush();
+        final AeronSender out = outbound;
+        return out == null ? notOpenStatus() : out.flush();
     }
 
-    /** Delivered is what a peer that has closed or shut its own output has read: it answers the end of ours with a goodbye. */
+    /**
+     * Sends an END marker. Delivery is confirmed by the CLOSE marker that the peer sends after consuming all messages.
+     */
     @Override
     public SendStatus shutdownOutput() {
-        final Outbound out = outbound;
+        final AeronSender out = outbound;
         if (out == null) {
-            return closeReason == CloseReason.PEER_CLOSED && isOutputShut ? SendStatus.ACCEPTED : unable();
+            return closeReason == CloseReason.PEER_CLOSED && isOutputShutdown ? SendStatus.ACCEPTED : notOpenStatus();
         }
-        isOutputShut = out.shutdown();
+        isOutputShutdown = out.shutdown();
         out.flush();
         return SendStatus.BACK_PRESSURED;
     }
 
     @Override
     public int poll(final int limit) {
-        return node.pollOnly(this, limit);
+        return node.pollConnection(this, limit);
     }
 
     @Override
@@ -107,7 +109,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     @Override
     public void close() {
-        end(CloseReason.LOCAL);
+        markClosed(CloseReason.LOCAL);
     }
 
     @Override
@@ -120,31 +122,31 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         return image;
     }
 
-    /** What is left to be freed of the sending half after the end. */
-    synchronized @Nullable Outbound retired() {
-        return retired;
+    /** Returns the send side of a closed connection, which remains to be released. */
+    synchronized @Nullable AeronSender retiredOutbound() {
+        return retiredOutbound;
     }
 
-    /** The polling thread: messages flow from now on. */
-    void open(final Outbound out, final Image in) {
+    /** Opens the connection. Called by the polling thread. */
+    void open(final AeronSender out, final Image in) {
         image = in;
         fullFragmentBytes = in.mtuLength() - DriverConfig.FRAME_HEADER_BYTES;
         if (listener != null) {
             try {
                 memory.admit(STATE_BYTES, 0);
-            } catch (final MemoryBudget.ExceededException e) {
+            } catch (final MemoryBudgetExceededException e) {
                 reject(e);
             }
         }
         synchronized (this) {
             if (state != ConnectionState.CONNECTING) {
-                retired = out;
+                retiredOutbound = out;
                 return;
             }
             state = ConnectionState.OPEN;
             outbound = out;
         }
-        isMet = true;
+        wasOpened = true;
         try {
             handler.onOpen(this);
         } catch (final Throwable t) {
@@ -152,31 +154,31 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         }
     }
 
-    /** Ends it, if it has not ended; the handler hears of it by {@link #report()}. */
-    void end(final CloseReason reason) {
+    /** Marks the connection as closed, if it is not yet. {@link #reportClose()} notifies the handler later. */
+    void markClosed(final CloseReason reason) {
         synchronized (this) {
             if (state == ConnectionState.CLOSED) {
                 return;
             }
-            retired = outbound;
+            retiredOutbound = outbound;
             outbound = null;
             closeReason = reason;
             state = ConnectionState.CLOSED;
         }
-        node.onEnded();
+        node.requestHousekeeping();
     }
 
-    /** The polling thread: tells the handler of the end, once; an accepted connection that never opened it has not met. */
-    void report() {
+    /** Calls {@code onClosed} once, except for a server connection that never opened. Called by the polling thread. */
+    void reportClose() {
         final CloseReason reason = closeReason;
-        if (isReported || reason == null) {
+        if (isCloseReported || reason == null) {
             return;
         }
-        isReported = true;
+        isCloseReported = true;
         reassembly = null;
         memory.close();
         try {
-            if (isMet || listener == null) {
+            if (wasOpened || listener == null) {
                 handler.onClosed(this, reason);
             }
         } catch (final Throwable t) {
@@ -184,7 +186,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         }
     }
 
-    /** The polling thread: delivers up to so many messages, and returns how many were consumed. */
+    /** Delivers up to {@code limit} messages and returns the number consumed. Called by the polling thread. */
     int deliver(final int limit) {
         final Image in = image;
         if (in == null) {
@@ -196,34 +198,33 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     @Override
     public Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        // Every fragment of a longer message but its last has the full length, and a goodbye has none: so the length
-        // tells a
-        // whole message, and the flags, behind another bounds check, are read only where it does not.
+        // All fragments of a message except the last have the full length, and markers are empty. The length therefore
+        // identifies most unfragmented messages without reading the flags, which costs another bounds check.
         return length > 0 && length < fullFragmentBytes && !isAssembling
                 ? onMessage(buffer, offset, length)
-                : onAnyFragment(buffer, offset, length, header);
+                : onFragmentSlowPath(buffer, offset, length, header);
     }
 
-    /** The polling thread: whether the peer has gone. */
-    void check(final long nowNs, final long graceNs) {
+    /** Closes the connection if the peer is lost. Called by the polling thread. */
+    void checkLiveness(final long nowNs, final long graceNs) {
         final Image in = image;
-        final Outbound out = outbound;
+        final AeronSender out = outbound;
         if (in == null || out == null) {
             return;
         }
         if (in.isClosed() || in.isEndOfStream() || link == null || link.isClosed()) {
-            end(CloseReason.PEER_LOST);
+            markClosed(CloseReason.PEER_LOST);
         } else if (out.publication.isConnected()) {
             unconnectedSinceNs = 0;
         } else if (unconnectedSinceNs == 0) {
-            // What the peer said last, a goodbye maybe, is still to be read.
+            // Allow time to read the peer's last messages, which may include a CLOSE marker.
             unconnectedSinceNs = nowNs;
         } else if (nowNs - unconnectedSinceNs > graceNs) {
-            end(CloseReason.PEER_LOST);
+            markClosed(CloseReason.PEER_LOST);
         }
     }
 
-    private SendStatus unable() {
+    private SendStatus notOpenStatus() {
         return state == ConnectionState.CONNECTING ? SendStatus.NOT_CONNECTED : SendStatus.CLOSED;
     }
 
@@ -241,26 +242,27 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         }
     }
 
-    private Action onAnyFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+    private Action onFragmentSlowPath(
+            final DirectBuffer buffer, final int offset, final int length, final Header header) {
         if (header.flags() == FrameDescriptor.UNFRAGMENTED && !isAssembling) {
             return onMessage(buffer, offset, length);
         }
-        if (HandshakeMessage.isMark(HandshakeMessage.GOODBYE, length, header)) {
-            end(CloseReason.PEER_CLOSED);
+        if (AeronHandshakeCodec.isMarker(AeronHandshakeCodec.CLOSE_MARKER, length, header)) {
+            markClosed(CloseReason.PEER_CLOSED);
             return Action.BREAK;
         }
-        if (HandshakeMessage.isMark(HandshakeMessage.END, length, header)) {
-            return onPeersEnd();
+        if (AeronHandshakeCodec.isMarker(AeronHandshakeCodec.END_MARKER, length, header)) {
+            return onPeerEndMarker();
         }
-        Reassembly parts = reassembly;
-        if (parts == null) {
-            parts = new Reassembly(maxMessageBytes(), memory);
-            reassembly = parts;
+        MessageAssembler assembler = reassembly;
+        if (assembler == null) {
+            assembler = new MessageAssembler(maxMessageBytes(), memory);
+            reassembly = assembler;
         }
-        final Reassembly.Step step;
+        final MessageAssembler.AssemblyResult step;
         try {
-            step = parts.add(buffer, offset, length, header.flags());
-        } catch (final MemoryBudget.ExceededException e) {
+            step = assembler.add(buffer, offset, length, header.flags());
+        } catch (final MemoryBudgetExceededException e) {
             reject(e);
             return Action.ABORT;
         }
@@ -270,32 +272,35 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
                 partialFragments++;
                 return Action.CONTINUE;
             }
-            case WHOLE -> {
-                final Action action = onMessage(parts.message, 0, parts.length);
+            case COMPLETE -> {
+                final Action action = onMessage(assembler.message, 0, assembler.length);
                 isAssembling = action == Action.ABORT;
                 if (isAssembling) {
-                    parts.takeBack();
+                    assembler.rollBackLastFragment();
                 }
                 return action;
             }
             default -> {
-                end(CloseReason.PROTOCOL_ERROR);
+                markClosed(CloseReason.PROTOCOL_ERROR);
                 return Action.ABORT;
             }
         }
     }
 
-    /** All messages of the peer are consumed. To tell it so this end closes, unless it still awaits the same from the peer. */
-    private Action onPeersEnd() {
-        final Outbound out = outbound;
-        if (out == null || !out.isShut()) {
-            end(CloseReason.PEER_CLOSED);
+    /**
+     * Handles the peer's END marker. Acknowledges it by closing, or with only a CLOSE marker if the local END is still
+     * unacknowledged.
+     */
+    private Action onPeerEndMarker() {
+        final AeronSender out = outbound;
+        if (out == null || !out.isShutdown()) {
+            markClosed(CloseReason.PEER_CLOSED);
             return Action.BREAK;
         }
-        if (!HandshakeMessage.sendMark(out.publication, HandshakeMessage.GOODBYE)) {
+        if (!AeronHandshakeCodec.sendMarker(out.publication, AeronHandshakeCodec.CLOSE_MARKER)) {
             return Action.ABORT;
         }
-        partialFragments++; // it is no message
+        partialFragments++; // a marker does not count as a message
         return Action.CONTINUE;
     }
 
@@ -304,9 +309,9 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         int messages = 0;
         while (true) {
             messages += fragments - partialFragments;
-            final boolean isUnderWay = fragments > 0 && partialFragments > 0;
+            final boolean isInProgress = fragments > 0 && partialFragments > 0;
             partialFragments = 0;
-            if (!isUnderWay || messages >= limit) {
+            if (!isInProgress || messages >= limit) {
                 return messages;
             }
             // Fragments count against Aeron's limit, messages against the caller's.
@@ -314,87 +319,82 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         }
     }
 
-    private void reject(final MemoryBudget.ExceededException cause) {
+    private void reject(final MemoryBudgetExceededException cause) {
         if (state == ConnectionState.CLOSED) {
             return;
         }
         if (listener != null) {
             listener.onRejected();
         }
-        end(CloseReason.PROTOCOL_ERROR);
+        markClosed(CloseReason.PROTOCOL_ERROR);
         node.errors()
                 .onError(new TransportException(
-                        listener == null ? NextStep.FAIL_RUN : NextStep.GO_ON,
-                        "aeron refused " + remoteAddress().text() + ": " + cause.getMessage()));
+                        listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
+                        "aeron rejected " + remoteAddress().text() + ": " + cause.getMessage()));
     }
 
     private void fail(final Throwable t) {
-        end(CloseReason.FAILED);
+        markClosed(CloseReason.FAILED);
         node.errors().onError(t);
     }
 
-    /**
-     * Puts messages together that are longer than a fragment. Its buffer grows with the longest message seen, and never beyond the
-     * longest allowed.
-     *
-     * <p>Used by one thread.
-     */
-    private static final class Reassembly {
-        /** What a fragment was. */
-        enum Step {
-            /** More must come. */
+    /** Reassembles fragmented messages. The buffer grows on demand, up to the max message length. Not thread-safe. */
+    private static final class MessageAssembler {
+        /** The result of adding a fragment. */
+        enum AssemblyResult {
+            /** More fragments are needed. */
             PARTIAL,
-            /** The message is whole, in {@link #message}. */
-            WHOLE,
-            /** It continues nothing, or the message is longer than allowed. */
+            /** The message is complete and is in {@link #message}. */
+            COMPLETE,
+            /** The fragment has no preceding BEGIN fragment, or the message is too long. */
             INVALID
         }
 
-        private static final int LEAST_CAPACITY = 4096;
+        private static final int MIN_CAPACITY = 4096;
 
         private final int maxMessageBytes;
         private final MemoryAccount memory;
         private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]);
         private int length;
         private int lengthBeforeLast;
-        private boolean isUnderWay;
+        private boolean isInProgress;
 
-        Reassembly(final int maxMessageBytes, final MemoryAccount memory) {
+        MessageAssembler(final int maxMessageBytes, final MemoryAccount memory) {
             this.memory = memory;
             this.maxMessageBytes = maxMessageBytes;
         }
 
-        Step add(final DirectBuffer fragment, final int offset, final int fragmentLength, final int flags) {
+        AssemblyResult add(final DirectBuffer fragment, final int offset, final int fragmentLength, final int flags) {
             if ((flags & FrameDescriptor.BEGIN_FRAG_FLAG) != 0) {
                 length = 0;
-                isUnderWay = true;
+                isInProgress = true;
             }
-            if (!isUnderWay || fragmentLength > maxMessageBytes - length) {
-                isUnderWay = false;
-                return Step.INVALID;
+            if (!isInProgress || fragmentLength > maxMessageBytes - length) {
+                isInProgress = false;
+                return AssemblyResult.INVALID;
             }
-            reserve(length + fragmentLength);
+            ensureCapacity(length + fragmentLength);
             message.putBytes(length, fragment, offset, fragmentLength);
             lengthBeforeLast = length;
             length += fragmentLength;
             if ((flags & FrameDescriptor.END_FRAG_FLAG) == 0) {
-                return Step.PARTIAL;
+                return AssemblyResult.PARTIAL;
             }
-            isUnderWay = false;
-            return Step.WHOLE;
+            isInProgress = false;
+            return AssemblyResult.COMPLETE;
         }
 
-        /** Takes the last fragment back: it will come again. */
-        void takeBack() {
+        /** Removes the last fragment, which Aeron will redeliver. */
+        void rollBackLastFragment() {
             length = lengthBeforeLast;
-            isUnderWay = true;
+            isInProgress = true;
         }
 
-        private void reserve(final int needed) {
-            if (needed > message.capacity()) {
-                final long doubled = Math.max(LEAST_CAPACITY, 2L * message.capacity());
-                final byte[] larger =
-                        memory.replace(message.byteArray(), (int) Math.min(maxMessageBytes, Math.max(needed, doubled)));
+        private void ensureCapacity(final int requiredBytes) {
+            if (requiredBytes > message.capacity()) {
+                final long doubled = Math.max(MIN_CAPACITY, 2L * message.capacity());
+                final byte[] larger = memory.replace(
+                        message.byteArray(), (int) Math.min(maxMessageBytes, Math.max(requiredBytes, doubled)));
                 message.getBytes(0, larger, 0, length);
                 message.wrap(larger);
             }

@@ -7,36 +7,35 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.transports.aeron.AeronNode.NodeConfig;
-import io.fizeau.transports.aeron.Medium.Target;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Aeron in shared memory. The listening node embeds a driver, with one thread that backs off, because the driver touches no
- * message; connecting nodes join it by its directory, which is part of the listener's address.
+ * Aeron IPC over shared memory. The server node embeds a media driver with one thread and a backoff idle strategy,
+ * because IPC messages bypass the driver. Clients connect to that driver through its directory, which is part of the
+ * listener's address.
  */
 public final class AeronIpc extends AeronTransport {
-    private static final int LARGEST_MTU = 65_504;
+    private static final int MAX_MTU_BYTES = 65_504;
     private static final Option<Integer> MTU = Option.bytes(
             "mtu",
-            LARGEST_MTU,
+            MAX_MTU_BYTES,
             64,
-            LARGEST_MTU,
-            "longest fragment, a multiple of 32, at most an eighth of term; a longer message is copied together");
+            MAX_MTU_BYTES,
+            "max fragment length, a multiple of 32 and at most an eighth of termLength; longer messages are reassembled");
 
-    // Only UDP has windows and sockets; an IPC driver is configured with what suffices for none.
-    private static final int UNUSED_BYTES = 128 << 10;
+    // IPC has no receiver window or socket buffers, but the driver configuration needs valid values.
+    private static final int PLACEHOLDER_BUFFER_BYTES = 128 << 10;
 
-    /** Makes the provider; it holds nothing. */
+    /** Creates the transport. Called by the service loader. */
     public AeronIpc() {
         super(
                 "aeron-ipc",
-                "Aeron in shared memory, by the media driver of the listening end or an external one",
+                "Aeron IPC over shared memory, with the server's embedded media driver or an external one",
                 new IpcMedium(),
                 DIR,
-                THREADING,
+                DRIVER_THREADING,
                 DRIVER_IDLE,
                 MTU,
                 TERM,
@@ -55,71 +54,78 @@ public final class AeronIpc extends AeronTransport {
         final Settings settings = ChannelParameters.resolve(
                 given, Map.of("mtu", MTU, "term-length", TERM), Set.of("alias", "linger", "pub-wnd", "sparse"));
         return resolveDriver(settings, ThreadingMode.SHARED)
-                .withDefault(MTU, Math.min(LARGEST_MTU, settings.get(TERM) / DriverConfig.TERM_TO_MESSAGE));
+                .withDefault(MTU, Math.min(MAX_MTU_BYTES, settings.get(TERM) / DriverConfig.TERM_TO_MESSAGE_RATIO));
     }
 
     @Override
-    NodeConfig config(final Settings settings) {
-        return nodeConfig(settings, ThreadingMode.SHARED, settings.get(MTU), UNUSED_BYTES, UNUSED_BYTES, "");
+    AeronNodeConfig config(final Settings settings) {
+        return nodeConfig(
+                settings,
+                ThreadingMode.SHARED,
+                settings.get(MTU),
+                PLACEHOLDER_BUFFER_BYTES,
+                PLACEHOLDER_BUFFER_BYTES,
+                "");
     }
 
     /**
-     * Shared memory: {@code aeron:ipc#stream}, or {@code aeron:ipc?dir=/dev/shm/some-driver#stream}, where the directory says by
-     * which driver the stream is reached. Aeron knows no such parameter; it never sees it.
+     * The IPC medium. Addresses are {@code aeron:ipc#stream} or {@code aeron:ipc?dir=/dev/shm/some-driver#stream}. The
+     * {@code dir} parameter selects the media driver. It is specific to Fizeau and is not passed to Aeron.
      */
-    private static final class IpcMedium implements Medium {
-        private static final String FORMS = "aeron-ipc: write aeron:ipc#stream or aeron:ipc?dir=/path/of/driver#stream";
-        /** Listening here means: at any free stream. */
+    private static final class IpcMedium implements AeronMedium {
+        private static final String ADDRESS_FORMS =
+                "aeron-ipc: write aeron:ipc#stream or aeron:ipc?dir=/path/of/driver#stream";
+        /** A listen address that selects an unused stream ID. */
         static final Channel ANY_STREAM = new Channel(CommonContext.IPC_CHANNEL, 0);
 
-        private static final String DIRECTORY = "dir";
+        private static final String DIRECTORY_PARAM = "dir";
 
         @Override
-        public boolean joinsDriverOfListener() {
+        public boolean sharesServerDriver() {
             return true;
         }
 
         @Override
-        public Target target(final Address address) {
+        public AeronTarget parseAddress(final Address address) {
             if (!(address instanceof Channel channel)) {
-                throw Medium.notOurs(address, FORMS, null);
+                throw AeronMedium.unsupportedAddress(address, ADDRESS_FORMS, null);
             }
             try {
                 final ChannelUri uri = ChannelUri.parse(channel.uri());
-                final String directory = uri.get(DIRECTORY);
-                uri.remove(DIRECTORY);
+                final String directory = uri.get(DIRECTORY_PARAM);
+                uri.remove(DIRECTORY_PARAM);
                 if (!CommonContext.IPC_CHANNEL.equals(uri.toString())) {
-                    throw Medium.notOurs(address, FORMS, null);
+                    throw AeronMedium.unsupportedAddress(address, ADDRESS_FORMS, null);
                 }
-                return new Target(address, directory == null ? null : Path.of(directory), "", channel.streamId());
+                return new AeronTarget(address, directory == null ? null : Path.of(directory), "", channel.streamId());
             } catch (final IllegalArgumentException e) {
-                throw Medium.notOurs(address, FORMS, e);
+                throw AeronMedium.unsupportedAddress(address, ADDRESS_FORMS, e);
             }
         }
 
         @Override
-        public String channel(final Target target) {
+        public String channel(final AeronTarget target) {
             return CommonContext.IPC_CHANNEL;
         }
 
         @Override
         public Address listenerAddress(
-                final Target target, final String resolvedEndpoint, final Path directory, final int streamId) {
-            return new Channel(CommonContext.IPC_CHANNEL + '?' + DIRECTORY + '=' + directory, streamId);
+                final AeronTarget target, final String resolvedEndpoint, final Path directory, final int streamId) {
+            return new Channel(CommonContext.IPC_CHANNEL + '?' + DIRECTORY_PARAM + '=' + directory, streamId);
         }
 
         @Override
-        public String wayBack(final Target target) {
+        public String responseSubscriptionChannel(final AeronTarget target) {
             return CommonContext.IPC_CHANNEL;
         }
 
         @Override
-        public String answer(final String sourceIdentity, final int port) {
+        public String responsePublicationChannel(final String sourceIdentity, final int port) {
             return CommonContext.IPC_CHANNEL;
         }
 
         @Override
-        public Address peer(final String sourceIdentity, final int streamId) {
+        public Address peerAddress(final String sourceIdentity, final int streamId) {
             return new Channel(CommonContext.IPC_CHANNEL, streamId);
         }
     }

@@ -7,56 +7,61 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.transports.loop.BaseListener;
 
 /**
- * A subscription, each of whose images is a peer. The subscription outlives {@link #close()} for as long as accepted connections
- * do, because their images are part of it.
+ * A listener over one subscription, with one image per client. The subscription stays open after {@link #close()} while
+ * accepted connections still use its images.
  */
 final class AeronListener extends BaseListener {
     private final AeronNode node;
-    private DriverLink link; // by the polling thread, as the next two: another one after its driver was lost
+    private DriverClient link; // polling thread only, as are the next two fields; replaced after a driver restart
     private Subscription subscription;
-    private Counter claim;
-    private volatile boolean isClosed; // written by whoever closes
+    private Counter addressClaim;
+    private volatile boolean isClosed; // written by the closing thread
 
     AeronListener(
             final AeronNode node,
-            final DriverLink link,
+            final DriverClient link,
             final Address address,
             final ConnectionHandler handler,
             final Subscription subscription,
-            final Counter claim) {
-        super(address, node.driving(), handler);
+            final Counter addressClaim) {
+        super(address, node.threadingMode(), handler);
         this.node = node;
         this.link = link;
         this.subscription = subscription;
-        this.claim = claim;
+        this.addressClaim = addressClaim;
     }
 
-    /** The polling thread: it listens at the same address again, by another driver. */
-    AeronListener moveTo(final DriverLink newLink, final Subscription newSubscription, final Counter newClaim) {
+    /** Moves the listener to a new media driver, at the same address. Called by the polling thread. */
+    AeronListener rebind(final DriverClient newLink, final Subscription newSubscription, final Counter newClaim) {
         link = newLink;
         subscription = newSubscription;
-        claim = newClaim;
+        addressClaim = newClaim;
         return this;
     }
 
     @Override
     public void close() {
         isClosed = true;
-        node.onEnded();
+        node.requestHousekeeping();
     }
 
     boolean isClosed() {
         return isClosed;
     }
 
-    DriverLink link() {
+    DriverClient link() {
         return link;
     }
 
-    /** The polling thread, after {@link #close()}: lets the address go, and the subscription once nobody is connected by it. */
+    /**
+     * Releases the address of a closed listener, and closes the subscription once it has no images. Called by the
+     * polling thread.
+     *
+     * @return true if the subscription was closed.
+     */
     boolean release() {
-        if (!claim.isClosed()) {
-            claim.close();
+        if (!addressClaim.isClosed()) {
+            addressClaim.close();
         }
         if (subscription.hasNoImages()) {
             subscription.close();

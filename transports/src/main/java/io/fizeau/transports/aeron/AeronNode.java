@@ -3,10 +3,9 @@ package io.fizeau.transports.aeron;
 import io.aeron.Counter;
 import io.aeron.Subscription;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -14,9 +13,6 @@ import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.aeron.Departures.CloseGuard;
-import io.fizeau.transports.aeron.Medium.Target;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,136 +22,133 @@ import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process's end of Aeron, driven by whoever polls it.
+ * A caller-driven Aeron node.
  *
- * <p>A poll runs the embedded driver, if that has no threads, and looks into each image; about every millisecond, or as long as
- * something is being set up, it also runs Aeron's client, introduces streams and looks for connections that have ended.
+ * <p>Each poll invokes the embedded media driver, if it has no threads, and polls each image. About once per
+ * millisecond, or on each poll during a handshake, it also runs the client conductor, advances handshakes and checks
+ * for closed connections.
  */
 final class AeronNode implements Node {
-    private static final AeronConnection[] NONE = {};
+    private static final AeronConnection[] NO_CONNECTIONS = {};
     private static final long LOST_GRACE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(30);
-    private static final int QUIET_CYCLES = 3;
+    private static final int IDLE_CYCLES = 3;
     private static final long RESTART_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Medium medium;
-    final NodeConfig config;
+    private final AeronMedium medium;
+    final AeronNodeConfig config;
     private final NodeContext context;
-    private final CloseGuard gate = new CloseGuard();
-    private final HousekeepingTimer cadence = new HousekeepingTimer();
-    private final DriverLinks links;
-    private final Handshakes handshakes;
-    private final Departures departures = new Departures();
+    private final PollCloseGuard closeGuard = new PollCloseGuard();
+    private final HousekeepingTimer housekeepingTimer = new HousekeepingTimer();
+    private final DriverClients links;
+    private final AeronHandshakes handshakes;
+    private final DeferredCloseQueue closeQueue = new DeferredCloseQueue();
     private final List<AeronListener> listeners = new ArrayList<>();
-    private final Object closing = new Object();
+    private final Object closeLock = new Object();
 
-    private AeronConnection[] connections = NONE; // the polling thread
-    private int nextConnection; // the polling thread
-    private boolean isRestarting; // the polling thread, as the next one
+    private AeronConnection[] connections = NO_CONNECTIONS; // polling thread only
+    private int nextConnection; // polling thread only
+    private boolean isRestarting; // polling thread only, as is the next field
     private long restartNs;
-    private volatile boolean needsCare; // set by whoever ends something, cleared by the polling thread
-    private boolean isClosed; // under closing
+    private volatile boolean needsHousekeeping; // set by any thread, cleared by the polling thread
+    private boolean isClosed; // guarded by closeLock
 
-    private AeronNode(final Medium medium, final NodeConfig config, final NodeContext context) {
+    private AeronNode(final AeronMedium medium, final AeronNodeConfig config, final NodeContext context) {
         this.medium = medium;
         this.config = config;
         this.context = context;
-        this.links = new DriverLinks(medium, config, context);
-        this.handshakes = new Handshakes(this, medium, config, departures);
+        this.links = new DriverClients(medium, config, context);
+        this.handshakes = new AeronHandshakes(this, medium, config, closeQueue);
     }
 
     /**
-     * Opens a node.
+     * Opens a node, which the caller must close.
      *
-     * @param medium UDP or shared memory.
-     * @param config its settings.
-     * @param context makes threads and takes errors.
-     * @return the node, which the caller closes.
-     * @throws TransportException if the driver cannot be started or reached.
+     * @throws TransportException if the media driver cannot be started or reached.
      */
-    static AeronNode open(final Medium medium, final NodeConfig config, final NodeContext context) {
+    static AeronNode open(final AeronMedium medium, final AeronNodeConfig config, final NodeContext context) {
         final AeronNode node = new AeronNode(medium, config, context);
-        node.links.openFirst();
+        node.links.openPrimary();
         return node;
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final Target target = medium.target(address);
+        final AeronTarget target = medium.parseAddress(address);
         enter();
         try {
             return listen(target, handler, null);
         } finally {
-            gate.leave();
+            closeGuard.exit();
         }
     }
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final Target target = medium.target(address);
+        final AeronTarget target = medium.parseAddress(address);
         enter();
         try {
-            final DriverLink link = links.forConnecting(target);
+            final DriverClient link = links.forClient(target);
             final AeronConnection connection = new AeronConnection(this, link, handler, address, null);
             add(connection);
             try {
                 handshakes.start(connection, target);
             } catch (final RuntimeException e) {
                 remove(connection);
-                throw link == null ? e : link.explain("cannot connect to " + address.text(), e);
+                throw link == null ? e : link.translateError("cannot connect to " + address.text(), e);
             }
             return connection;
         } finally {
-            gate.leave();
+            closeGuard.exit();
         }
     }
 
     @Override
     public int poll(final int limit) {
-        if (!gate.enter()) {
+        if (!closeGuard.enter()) {
             return 0;
         }
         try {
             final AgentInvoker driver = links.driverInvoker();
-            int work = driver == null ? 0 : driver.invoke();
-            work += deliver(limit);
-            if (needsCare || cadence.isDue() || !handshakes.isEmpty()) {
-                work += care();
+            int workCount = driver == null ? 0 : driver.invoke();
+            workCount += deliver(limit);
+            if (needsHousekeeping || housekeepingTimer.isDue() || !handshakes.isEmpty()) {
+                workCount += doHousekeeping();
             }
-            return work;
+            return workCount;
         } finally {
-            gate.leave();
+            closeGuard.exit();
         }
     }
 
     @Override
     public void close() {
-        synchronized (closing) {
+        synchronized (closeLock) {
             if (isClosed) {
                 return;
             }
-            gate.close();
+            closeGuard.close();
             isClosed = true;
-            final AeronConnection[] left = connections;
-            for (final AeronConnection connection : left) {
-                connection.end(CloseReason.LOCAL);
-                departures.add(connection);
+            final AeronConnection[] remaining = connections;
+            for (final AeronConnection connection : remaining) {
+                connection.markClosed(CloseReason.LOCAL);
+                closeQueue.add(connection);
             }
-            for (final AeronConnection connection : left) {
-                connection.report();
+            for (final AeronConnection connection : remaining) {
+                connection.reportClose();
             }
             handshakes.clear();
-            departures.finish();
-            connections = NONE;
-            linger(left.length > 0);
+            closeQueue.releaseAll();
+            connections = NO_CONNECTIONS;
+            linger(remaining.length > 0);
             listeners.forEach(AeronListener::release);
             links.close();
         }
     }
 
-    /** One poll of one connection, for a connection that the caller drives. */
-    int pollOnly(final AeronConnection connection, final int limit) {
-        if (config.driving() == Driving.OWN || !gate.enter()) {
+    /** Polls a single caller-driven connection. */
+    int pollConnection(final AeronConnection connection, final int limit) {
+        if (config.threadingMode() == ThreadingMode.INTERNAL || !closeGuard.enter()) {
             return 0;
         }
         try {
@@ -164,30 +157,30 @@ final class AeronNode implements Node {
                 driver.invoke();
             }
             final int messages = connection.deliver(limit);
-            // Aeron counts on its client being looked after, also when the caller forgets to poll the node for a while.
-            if (needsCare || (messages == 0 && cadence.isDue())) {
-                care();
+            // Aeron's client conductor must keep running even if the caller polls only the connection.
+            if (needsHousekeeping || (messages == 0 && housekeepingTimer.isDue())) {
+                doHousekeeping();
             }
             return messages;
         } finally {
-            gate.leave();
+            closeGuard.exit();
         }
     }
 
-    Driving driving() {
-        return config.driving();
+    ThreadingMode threadingMode() {
+        return config.threadingMode();
     }
 
     ErrorHandler errors() {
         return context.errors();
     }
 
-    /** Any thread: something has ended. Whoever polls next cares for it, for nobody else may touch what it has to. */
-    void onEnded() {
-        needsCare = true;
+    /** Requests housekeeping in the next poll, because only the polling thread may release resources. Thread-safe. */
+    void requestHousekeeping() {
+        needsHousekeeping = true;
     }
 
-    /** The polling thread: another connection, which is delivered to once it is open. */
+    /** Registers a connection for polling. Called by the polling thread. */
     void add(final AeronConnection connection) {
         connections = ArrayUtil.add(connections, connection);
     }
@@ -197,84 +190,85 @@ final class AeronNode implements Node {
     }
 
     private void enter() {
-        if (!gate.enter()) {
+        if (!closeGuard.enter()) {
             throw TransportException.badRequest("node " + context.name() + " is closed: open a new one");
         }
-        gate.own();
+        closeGuard.recordOwner();
     }
 
     private int deliver(final int limit) {
-        final AeronConnection[] all = connections;
-        int left = limit;
-        // Each poll starts with another connection, so that one that always has messages does not starve the rest.
-        int index = nextConnection < all.length ? nextConnection : 0;
+        final AeronConnection[] snapshot = connections;
+        int remaining = limit;
+        // Rotate the starting connection so that a busy one cannot starve the others.
+        int index = nextConnection < snapshot.length ? nextConnection : 0;
         nextConnection = index + 1;
-        for (int i = 0; i < all.length && left > 0; i++) {
-            left -= all[index].deliver(left);
-            index = index + 1 < all.length ? index + 1 : 0;
+        for (int i = 0; i < snapshot.length && remaining > 0; i++) {
+            remaining -= snapshot[index].deliver(remaining);
+            index = index + 1 < snapshot.length ? index + 1 : 0;
         }
-        return limit - left;
+        return limit - remaining;
     }
 
-    private int care() {
-        gate.own();
-        needsCare = false;
+    private int doHousekeeping() {
+        closeGuard.recordOwner();
+        needsHousekeeping = false;
         final long nowNs = System.nanoTime();
-        int work = links.service();
-        work += handshakes.advance(nowNs);
+        int workCount = links.invokeConductors();
+        workCount += handshakes.advance(nowNs);
         for (final AeronConnection connection : connections) {
-            connection.check(nowNs, LOST_GRACE_NS);
+            connection.checkLiveness(nowNs, LOST_GRACE_NS);
         }
         for (final AeronConnection connection : connections) {
             if (connection.state() == ConnectionState.CLOSED) {
                 remove(connection);
-                departures.add(connection);
-                connection.report();
-                work++;
+                closeQueue.add(connection);
+                connection.reportClose();
+                workCount++;
             }
         }
-        departures.advance(nowNs, config.driver().silenceNs());
+        closeQueue.advance(nowNs, config.driver().inactivityTimeoutNs());
         if (listeners.removeIf(listener -> listener.isClosed() && listener.release())) {
-            work++;
+            workCount++;
         }
-        links.dropClosed();
-        if (isRestarting || links.hasLostOwn()) {
+        links.removeClosed();
+        if (isRestarting || links.isPrimaryLost()) {
             restart(nowNs);
         }
-        return work;
+        return workCount;
     }
 
     /**
-     * Goes on after the driver was lost, as it is when this process was stopped for a while or the machine slept: with another driver, and
-     * with the listeners where they were. The connections have ended, for their peers have given them up too. Tries again until it works.
+     * Recovers from the loss of the media driver, as after a process pause or host suspend. Replaces the driver and
+     * rebinds the listeners, and retries until that succeeds. Connections are not recovered, because their peers have
+     * timed them out.
      */
     private void restart(final long nowNs) {
         if (!isRestarting) {
             isRestarting = true;
-            restartNs = nowNs + LOST_GRACE_NS; // who is sending at this moment comes to an end
+            restartNs = nowNs + LOST_GRACE_NS; // lets sends in progress return
         }
         if (nowNs - restartNs < 0 || hasConnectionOnLostDriver()) {
             return;
         }
         restartNs = nowNs + RESTART_INTERVAL_NS;
         try {
-            links.replaceOwn();
+            links.replacePrimary();
             for (final AeronListener listener : listeners) {
                 if (!listener.isClosed() && listener.link().isClosed()) {
-                    listen(medium.target(listener.address()), listener.handler(), listener);
+                    listen(medium.parseAddress(listener.address()), listener.handler(), listener);
                 }
             }
             isRestarting = false;
-            errors().onError(lost("it goes on with another driver", null));
+            errors().onError(driverLostException("it continues with a new driver", null));
         } catch (final RuntimeException e) {
-            errors().onError(lost("there is no other driver yet, and it tries again: " + e.getMessage(), e));
+            errors().onError(driverLostException("no new driver is available yet, retrying: " + e.getMessage(), e));
         }
     }
 
-    /** They end within a moment, and are reported first. */
+    /** Returns whether connections on the lost driver remain. Their close must be reported before the restart. */
     private boolean hasConnectionOnLostDriver() {
         for (final AeronConnection connection : connections) {
-            final DriverLink link = connection.link;
+            final DriverClient link = connection.link;
             if (link == null || link.isClosed()) {
                 return true;
             }
@@ -282,18 +276,18 @@ final class AeronNode implements Node {
         return false;
     }
 
-    private TransportException lost(final String what, final @Nullable RuntimeException cause) {
+    private TransportException driverLostException(final String outcome, final @Nullable RuntimeException cause) {
         final String message = "node " + context.name()
-                + " has lost its media driver and its connections: one of the two did not run for "
-                + TimeUnit.NANOSECONDS.toMillis(config.driver().silenceNs())
-                + " ms, as when the process is stopped or the machine sleeps; " + what;
+                + " lost its media driver and its connections: the node or the driver did not run for "
+                + TimeUnit.NANOSECONDS.toMillis(config.driver().inactivityTimeoutNs())
+                + " ms, as when the process is paused or the host is suspended; " + outcome;
         return new TransportException(NextStep.FAIL_RUN, message, cause);
     }
 
-    /** Listens; with a listener that was there before, or a new one. */
+    /** Binds a new listener, or rebinds an existing one. */
     private Listener listen(
-            final Target target, final ConnectionHandler handler, final @Nullable AeronListener before) {
-        final DriverLink link = links.forListening(target);
+            final AeronTarget target, final ConnectionHandler handler, final @Nullable AeronListener existing) {
+        final DriverClient link = links.forServer(target);
         final int streamId = target.streamId() != 0 || !target.endpoint().isEmpty()
                 ? target.streamId()
                 : (int) link.aeron.nextCorrelationId() & Integer.MAX_VALUE;
@@ -302,54 +296,55 @@ final class AeronNode implements Node {
         final @Nullable AeronListener[] listener = new AeronListener[1];
         try {
             subscription = link.subscribe(
-                    channel, streamId, image -> handshakes.onImage(image, () -> listener[0]), () -> needsCare = true);
-            final String endpoint = target.endpoint().isEmpty() ? "" : Endpoints.awaitBound(link, subscription);
+                    channel,
+                    streamId,
+                    image -> handshakes.onImage(image, () -> listener[0]),
+                    () -> needsHousekeeping = true);
+            final String endpoint = target.endpoint().isEmpty() ? "" : AeronEndpoints.awaitBound(link, subscription);
             final Address bound = medium.listenerAddress(target, endpoint, link.directory, streamId);
-            final Counter claim =
-                    Endpoints.claim(link.aeron, medium.channel(medium.target(bound)), streamId, target.address());
-            if (before != null) {
-                listener[0] = before.moveTo(link, subscription, claim);
-                return before;
+            final Counter claim = AeronEndpoints.claim(
+                    link.aeron, medium.channel(medium.parseAddress(bound)), streamId, target.address());
+            if (existing != null) {
+                listener[0] = existing.rebind(link, subscription, claim);
+                return existing;
             }
-            final AeronListener made = new AeronListener(this, link, bound, handler, subscription, claim);
-            listener[0] = made;
-            listeners.add(made);
-            return made;
+            final AeronListener created = new AeronListener(this, link, bound, handler, subscription, claim);
+            listener[0] = created;
+            listeners.add(created);
+            return created;
         } catch (final RuntimeException e) {
             if (subscription != null) {
                 subscription.close();
             }
-            throw link.explain("cannot listen at " + target.address().text(), e);
+            throw link.translateError("cannot listen at " + target.address().text(), e);
         }
     }
 
-    /** Lets the driver send what was accepted last, goodbyes among it. */
-    private void linger(final boolean hasSaidGoodbye) {
+    /** Lets the driver send the last accepted messages and the CLOSE markers. */
+    private void linger(final boolean hasSentClose) {
         final long startNs = System.nanoTime();
-        int quiet = 0;
-        while (hasSaidGoodbye && quiet < QUIET_CYCLES && System.nanoTime() - startNs < LINGER_NS) {
-            quiet = links.cycle() == 0 ? quiet + 1 : 0;
+        int idleCycles = 0;
+        while (hasSentClose && idleCycles < IDLE_CYCLES && System.nanoTime() - startNs < LINGER_NS) {
+            idleCycles = links.flushDriver() == 0 ? idleCycles + 1 : 0;
         }
     }
 
     /**
-     * When housekeeping is due: about every millisecond, found out without reading the clock in each poll. Reading it costs as much
-     * as some polls of shared memory do.
-     *
-     * <p>Used by one thread at a time.
+     * A timer that fires about once per millisecond. It reads the clock only every few polls, because a clock read
+     * costs as much as several IPC polls. Not thread-safe.
      */
     private static final class HousekeepingTimer {
-        private static final int POLLS_PER_LOOK = 16;
+        private static final int POLLS_PER_CLOCK_READ = 16;
         private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
         private int polls;
         private long lastNs = System.nanoTime() - INTERVAL_NS;
 
         boolean isDue() {
-            return ++polls >= POLLS_PER_LOOK && look();
+            return ++polls >= POLLS_PER_CLOCK_READ && checkClock();
         }
 
-        private boolean look() {
+        private boolean checkClock() {
             polls = 0;
             final long nowNs = System.nanoTime();
             if (nowNs - lastNs < INTERVAL_NS) {
@@ -357,31 +352,6 @@ final class AeronNode implements Node {
             }
             lastNs = nowNs;
             return true;
-        }
-    }
-
-    /**
-     * What a node is opened with.
-     *
-     * @param driver the embedded driver, and the sizes of every channel.
-     * @param externalDirectory the directory of a running driver to use instead, or null.
-     * @param driving whose threads drive the node.
-     * @param sends whether messages may wait for others.
-     * @param connectTimeoutNs how long a connection may take to open.
-     */
-    record NodeConfig(
-            DriverConfig driver,
-            @Nullable Path externalDirectory,
-            Driving driving,
-            Sends sends,
-            long connectTimeoutNs) {
-        /**
-         * Whether the sending thread has to make the driver send: the caller drives the node, and the node the driver.
-         *
-         * @return true if sends are followed by a duty cycle of the driver.
-         */
-        boolean pushesSends() {
-            return driver.isInvoked() && externalDirectory == null && driving == Driving.CALLER;
         }
     }
 }

@@ -13,10 +13,10 @@ public final class AeronProperties {
     private static final Map<String, String> OPTIONS = Map.ofEntries(
             Map.entry(Configuration.MTU_LENGTH_PROP_NAME, "mtu"),
             Map.entry(Configuration.IPC_MTU_LENGTH_PROP_NAME, "mtu"),
-            Map.entry(Configuration.THREADING_MODE_PROP_NAME, "threading"),
-            Map.entry(Configuration.TERM_BUFFER_LENGTH_PROP_NAME, "term"),
-            Map.entry(Configuration.IPC_TERM_BUFFER_LENGTH_PROP_NAME, "term"),
-            Map.entry(Configuration.INITIAL_WINDOW_LENGTH_PROP_NAME, "window"),
+            Map.entry(Configuration.THREADING_MODE_PROP_NAME, "driverThreading"),
+            Map.entry(Configuration.TERM_BUFFER_LENGTH_PROP_NAME, "termLength"),
+            Map.entry(Configuration.IPC_TERM_BUFFER_LENGTH_PROP_NAME, "termLength"),
+            Map.entry(Configuration.INITIAL_WINDOW_LENGTH_PROP_NAME, "windowBytes"),
             Map.entry(Configuration.SOCKET_RCVBUF_LENGTH_PROP_NAME, "socketBuffer"),
             Map.entry(Configuration.SOCKET_SNDBUF_LENGTH_PROP_NAME, "socketBuffer"),
             Map.entry(Configuration.CONDUCTOR_IDLE_STRATEGY_PROP_NAME, "driverIdle"),
@@ -39,7 +39,7 @@ public final class AeronProperties {
     private AeronProperties() {}
 
     /** Returns why a system property has no effect, and what to use instead; empty if it is not overridden. */
-    public static Optional<String> whyIgnored(final String property) {
+    public static Optional<String> reasonIgnored(final String property) {
         return Optional.ofNullable(OPTIONS.get(property))
                 .map(option -> option.equals(FIXED)
                         ? "the Aeron transports fix this value"

@@ -2,25 +2,25 @@ package io.fizeau.transports.aeron;
 
 import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
 import org.agrona.BitUtil;
 
 /**
- * What an embedded media driver, and every channel of a node, is configured with.
+ * The configuration of an embedded media driver and of a node's channels.
  *
- * @param threading on whose threads the driver runs.
- * @param idle how these wait.
- * @param mtuBytes the longest datagram or fragment, headers included; a multiple of 32.
- * @param termBytes the length of one of a log's three terms; a power of two.
- * @param windowBytes how much a receiver lets a sender send ahead.
- * @param socketBufferBytes what is asked of the kernel for each socket's receive and send buffer.
- * @param livenessNs until when a peer's death must be noticed, in nanoseconds.
+ * @param threading the driver's threading mode.
+ * @param idle the idle strategy of the driver's threads.
+ * @param mtuBytes the max length of a datagram or fragment, including headers; a multiple of 32.
+ * @param termBytes the length of each of a log's three terms; a power of two.
+ * @param windowBytes the receiver window.
+ * @param socketBufferBytes the requested size of each socket's receive and send buffer.
+ * @param livenessNs the max time to detect a dead peer.
  * @param congestionControl the value of {@code cc} for UDP subscriptions.
  * @param channelParameters further URI parameters of every channel, joined by {@code |}; may be empty.
  */
 record DriverConfig(
         ThreadingMode threading,
-        Idle idle,
+        IdleMode idle,
         int mtuBytes,
         int termBytes,
         int windowBytes,
@@ -28,64 +28,53 @@ record DriverConfig(
         long livenessNs,
         String congestionControl,
         String channelParameters) {
-    /** Length of Aeron's header before each fragment, in bytes. */
+    /** The length of Aeron's data frame header. */
     static final int FRAME_HEADER_BYTES = 32;
 
-    private static final int LARGEST_MESSAGE_BYTES = 16 * 1024 * 1024;
-    static final int TERM_TO_MESSAGE = 8;
+    private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
+    static final int TERM_TO_MESSAGE_RATIO = 8;
 
-    /** Checks what one option's limits cannot say. */
+    /** Validates the constraints that a single option's range cannot express. */
     DriverConfig {
         require(mtuBytes % FRAME_HEADER_BYTES == 0, "mtu=" + mtuBytes, "a multiple of " + FRAME_HEADER_BYTES);
-        require(BitUtil.isPowerOfTwo(termBytes), "term=" + termBytes, "a power of two");
-        require(mtuBytes <= termBytes / TERM_TO_MESSAGE, "mtu=" + mtuBytes, "at most an eighth of term=" + termBytes);
-        final String window = "window=" + windowBytes;
+        require(BitUtil.isPowerOfTwo(termBytes), "termLength=" + termBytes, "a power of two");
+        require(
+                mtuBytes <= termBytes / TERM_TO_MESSAGE_RATIO,
+                "mtu=" + mtuBytes,
+                "at most an eighth of termLength=" + termBytes);
+        final String window = "windowBytes=" + windowBytes;
         require(windowBytes >= mtuBytes, window, "at least mtu=" + mtuBytes);
         require(
                 windowBytes <= socketBufferBytes,
                 window,
-                "at most socketBuffer=" + socketBufferBytes
-                        + ", so that what is under way fits into the receiving socket");
+                "at most socketBuffer=" + socketBufferBytes + ", so that the data in flight fits the receive buffer");
     }
 
-    private static void require(final boolean isAllowed, final String option, final String what) {
+    private static void require(final boolean isAllowed, final String option, final String constraint) {
         if (!isAllowed) {
-            throw TransportException.badRequest("option " + option + " is not allowed: it must be " + what);
+            throw TransportException.badRequest("option " + option + " is not allowed: it must be " + constraint);
         }
     }
 
-    /**
-     * Whether the driver has no threads and must be invoked.
-     *
-     * @return true for {@link ThreadingMode#INVOKER}.
-     */
-    boolean isInvoked() {
+    /** Returns whether the driver has no threads and must be invoked ({@link ThreadingMode#INVOKER}). */
+    boolean isInvokerMode() {
         return threading == ThreadingMode.INVOKER;
     }
 
-    /**
-     * The longest message: an eighth of a term, up to 16 MiB. It is Aeron's limit.
-     *
-     * @return bytes.
-     */
+    /** Returns Aeron's max message length: one eighth of a term, up to 16 MiB. */
     int maxMessageBytes() {
-        return Math.min(termBytes / TERM_TO_MESSAGE, LARGEST_MESSAGE_BYTES);
+        return Math.min(termBytes / TERM_TO_MESSAGE_RATIO, MAX_MESSAGE_BYTES);
     }
 
     /**
-     * How long an end may be silent before it counts as dead. Below {@link #livenessNs} by what the timers add.
-     *
-     * @return nanoseconds.
+     * Returns how long a peer may be silent before it is considered dead. This is less than {@link #livenessNs}, to
+     * allow for timer delays.
      */
-    long silenceNs() {
+    long inactivityTimeoutNs() {
         return livenessNs * 7 / 10;
     }
 
-    /**
-     * How often timers are looked at.
-     *
-     * @return nanoseconds.
-     */
+    /** Returns the interval of the driver's timer checks. */
     long timerIntervalNs() {
         return livenessNs / 50;
     }

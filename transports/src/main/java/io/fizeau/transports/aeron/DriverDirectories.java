@@ -25,43 +25,36 @@ public final class DriverDirectories {
     private DriverDirectories() {}
 
     /**
-     * Where directories are made: shared memory where there is some, else the directory for temporary files.
-     *
-     * @return an existing directory, or one that {@link #availability()} complains of.
+     * Returns the parent of the driver directories: {@code /dev/shm} if it exists, otherwise the temporary directory.
+     * {@link #availability()} checks whether it is usable.
      */
     public static Path parent() {
         return Files.isDirectory(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(IoUtil.tmpDirName());
     }
 
-    /**
-     * Whether a directory can be made.
-     *
-     * @return that it can, or why not.
-     */
+    /** Checks whether a driver directory can be created. */
     public static Availability availability() {
         final Path parent = parent();
         return Files.isWritable(parent)
-                ? Availability.yes()
-                : Availability.no(
-                        parent + " is not writable, and Aeron's buffers live there: allow this user to write to it,"
-                                + " or give the directory of a running driver with the option dir");
+                ? Availability.available()
+                : Availability.unavailable(parent
+                        + " is not writable, but Aeron's buffers are created there: grant this user write access,"
+                        + " or set the option dir to the directory of an external media driver");
     }
 
     /**
-     * Where the embedded drivers of a process are, for whoever reads their counters.
-     *
-     * @param pid the process.
-     * @return existing directories, those of this user's; empty if it has no driver.
+     * Returns the directories of a process's embedded drivers, for reading their counters. The list is empty if the
+     * process has none.
      */
     public static List<Path> of(final long pid) {
-        final List<Path> found = new ArrayList<>();
+        final List<Path> result = new ArrayList<>();
         try (DirectoryStream<Path> directories = Files.newDirectoryStream(parent(), prefix(pid) + '*')) {
-            directories.forEach(found::add);
-            found.removeIf(path -> !Files.isDirectory(path));
+            directories.forEach(result::add);
+            result.removeIf(path -> !Files.isDirectory(path));
         } catch (final IOException | DirectoryIteratorException e) {
             return List.of();
         }
-        return found;
+        return result;
     }
 
     /**
@@ -70,14 +63,14 @@ public final class DriverDirectories {
      * @throws TransportException if it cannot be created.
      */
     public static DriverDirectory create() {
-        sweep(parent());
+        deleteStale(parent());
         final String suffix = Integer.toHexString(ThreadLocalRandom.current().nextInt());
         return DriverDirectory.create(
                 parent().resolve(prefix(ProcessHandle.current().pid()) + suffix));
     }
 
     /** Deletes the directories of processes that have exited. */
-    static void sweep(final Path parent) {
+    static void deleteStale(final Path parent) {
         try (DirectoryStream<Path> locks =
                 Files.newDirectoryStream(parent, PREFIX + '*' + DriverDirectory.LOCK_SUFFIX)) {
             for (final Path lock : locks) {

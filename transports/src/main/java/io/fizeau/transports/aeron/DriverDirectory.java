@@ -1,8 +1,8 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.driver.MediaDriver;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.transports.file.OwnedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,14 +1,12 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.exceptions.AeronException;
-import io.aeron.exceptions.StorageSpaceException;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
-import io.fizeau.core.transport.ThreadRole.Kind;
+import io.fizeau.core.transport.ThreadRoleKind;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
@@ -17,67 +15,58 @@ import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A media driver in this process, in a directory of its own.
+ * An in-process media driver with its own directory. Only one thread at a time may use {@link #invoker()}, and not
+ * concurrently with {@link #close()}.
  *
- * <p>{@link #invoker()} is used by one thread at a time; closing while it is in use is the caller's to prevent.
- *
- * @param driver Aeron's.
- * @param directory where its clients find it.
+ * @param driver the media driver.
+ * @param directory the directory through which clients connect.
  */
 record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements AutoCloseable {
-    /** Room for some 8 000 counters; Aeron's default takes 40 MiB for 65 000, of a /dev/shm that is often 64 MiB. */
+    /** Holds about 8,000 counters. Aeron's default needs 40 MiB for 65,000, but /dev/shm is often only 64 MiB. */
     private static final int COUNTER_VALUES_BYTES = 1024 * 1024;
 
-    /** Control file and loss report with these counters, a little more than it is. */
+    /** An upper bound on the size of the CnC file and the loss report. */
     private static final long FIXED_BYTES = 13L * 1024 * 1024;
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
-     * Starts a driver.
+     * Launches a driver, which the caller must close.
      *
-     * @param config its configuration.
-     * @param wanted the directory to use, which must be missing or stale, or null for a new one.
+     * @param requested the directory to use, which must be missing or stale, or null for a new one.
      * @param networkThreads the kind of the threads that run the sender and the receiver.
-     * @param context makes its threads and is told of its errors.
-     * @return the driver, which the caller closes.
-     * @throws TransportException if there is no room for it, or Aeron refuses the configuration.
+     * @throws TransportException if there is not enough space, or Aeron rejects the configuration.
      */
     static EmbeddedDriver launch(
             final DriverConfig config,
-            final @Nullable Path wanted,
-            final Kind networkThreads,
+            final @Nullable Path requested,
+            final ThreadRoleKind networkThreads,
             final NodeContext context) {
-        final DriverDirectory owned = wanted == null ? DriverDirectories.create() : DriverDirectory.create(wanted);
-        final Path directory = owned.path();
+        final DriverDirectory ownedDirectory =
+                requested == null ? DriverDirectories.create() : DriverDirectory.create(requested);
+        final Path directory = ownedDirectory.path();
         try {
-            if (Room.usableBytes(directory) < FIXED_BYTES) {
-                throw Room.missing(directory, FIXED_BYTES, "no option", null);
+            if (LogBufferSpace.usableBytes(directory) < FIXED_BYTES) {
+                throw LogBufferSpace.insufficientSpace(directory, FIXED_BYTES, "no option", null);
             }
             checkSocketBuffer(config.socketBufferBytes());
-            return new EmbeddedDriver(owned.launch(describe(config, directory, networkThreads, context)), owned);
+            return new EmbeddedDriver(
+                    ownedDirectory.launch(newContext(config, directory, networkThreads, context)), ownedDirectory);
         } catch (final TransportException e) {
-            owned.close();
+            ownedDirectory.close();
             throw e;
         } catch (final RuntimeException e) {
-            owned.close();
+            ownedDirectory.close();
             throw new TransportException(
-                    NextStep.FAIL_RUN,
-                    "Aeron's media driver does not start in " + directory + ": " + e.getMessage(),
-                    e);
+                    NextStep.FAIL_RUN, "cannot start Aeron's media driver in " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    /**
-     * What runs one duty cycle of it.
-     *
-     * @return the invoker, or null if it has threads.
-     */
+    /** Returns the invoker of the driver's duty cycle, or null if the driver has its own threads. */
     @Nullable
     AgentInvoker invoker() {
         return driver.sharedAgentInvoker();
@@ -92,41 +81,45 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
         }
     }
 
-    /** Aeron would print a warning and go on with less, and then refuse the window. */
-    private static void checkSocketBuffer(final int wantedBytes) {
-        final int grantedBytes = grantedSocketBufferBytes(wantedBytes);
-        if (grantedBytes < wantedBytes) {
-            throw TransportException.badRequest("option socketBuffer=" + wantedBytes
+    /** Fails early, because Aeron would only warn about a smaller buffer and later reject the window. */
+    private static void checkSocketBuffer(final int requestedBytes) {
+        final int grantedBytes = grantedSocketBufferBytes(requestedBytes);
+        if (grantedBytes < requestedBytes) {
+            throw TransportException.badRequest("option socketBuffer=" + requestedBytes
                     + " is not allowed: this host grants " + grantedBytes
-                    + " bytes; lower socketBuffer and window, or raise net.core.rmem_max and net.core.wmem_max");
+                    + " bytes; lower socketBuffer and windowBytes, or raise net.core.rmem_max and net.core.wmem_max");
         }
     }
 
     /** Returns how much of a requested socket buffer size the kernel grants in both directions. */
-    static int grantedSocketBufferBytes(final int wantedBytes) {
+    static int grantedSocketBufferBytes(final int requestedBytes) {
         try (DatagramChannel channel = DatagramChannel.open()) {
-            channel.setOption(StandardSocketOptions.SO_RCVBUF, wantedBytes);
-            channel.setOption(StandardSocketOptions.SO_SNDBUF, wantedBytes);
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, requestedBytes);
+            channel.setOption(StandardSocketOptions.SO_SNDBUF, requestedBytes);
             return Math.min(
                     channel.getOption(StandardSocketOptions.SO_RCVBUF),
                     channel.getOption(StandardSocketOptions.SO_SNDBUF));
         } catch (final IOException e) {
-            throw new TransportException(NextStep.FAIL_RUN, "no datagram socket can be opened: " + e.getMessage(), e);
+            throw new TransportException(NextStep.FAIL_RUN, "cannot open a datagram socket: " + e.getMessage(), e);
         }
     }
 
-    private static MediaDriver.Context describe(
-            final DriverConfig config, final Path directory, final Kind networkThreads, final NodeContext context) {
-        final Idle idle = config.idle();
+    private static MediaDriver.Context newContext(
+            final DriverConfig config,
+            final Path directory,
+            final ThreadRoleKind networkThreads,
+            final NodeContext context) {
+        final IdleMode idle = config.idle();
         final Function<String, ThreadFactory> threads =
-                name -> context.threads(new ThreadRole(name, networkThreads, idle == Idle.SPIN));
+                name -> context.threads(new ThreadRole(name, networkThreads, idle == IdleMode.SPIN));
         return new MediaDriver.Context()
                 .printConfigurationOnStart(false)
-                .errorHandler(new DriverErrors(context.errors(), directory, config))
+                .errorHandler(new DriverErrorHandler(context.errors(), directory, config))
                 .threadingMode(config.threading())
-                // Without this Aeron starts a thread for looking up host names, which an INVOKER driver must not have.
+                // Otherwise Aeron starts a name resolution thread, and an INVOKER driver must have no threads.
                 .asyncExecutorEnabled(false)
-                .conductorThreadFactory(context.threads(new ThreadRole("conductor", Kind.HOUSEKEEPING, false)))
+                .conductorThreadFactory(
+                        context.threads(new ThreadRole("conductor", ThreadRoleKind.HOUSEKEEPING, false)))
                 .senderThreadFactory(threads.apply("sender"))
                 .receiverThreadFactory(threads.apply("receiver"))
                 .sharedThreadFactory(threads.apply("shared"))
@@ -135,8 +128,8 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 .sharedNetworkIdleStrategy(idle.newStrategy())
                 .senderIdleStrategy(idle.newStrategy())
                 .receiverIdleStrategy(idle.newStrategy())
-                // The conductor of a DEDICATED driver moves no message: it need not burn a core.
-                .conductorIdleStrategy((idle == Idle.SPIN ? Idle.BACKOFF : idle).newStrategy())
+                // The conductor of a DEDICATED driver is not on the message path, so it need not spin.
+                .conductorIdleStrategy((idle == IdleMode.SPIN ? IdleMode.BACKOFF : idle).newStrategy())
                 .counterValuesBufferLength(COUNTER_VALUES_BYTES)
                 .performStorageChecks(true)
                 .lowStorageWarningThreshold(0)
@@ -149,23 +142,26 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 .socketRcvbufLength(config.socketBufferBytes())
                 .socketSndbufLength(config.socketBufferBytes())
                 .timerIntervalNs(config.timerIntervalNs())
-                .imageLivenessTimeoutNs(config.silenceNs())
-                .publicationConnectionTimeoutNs(config.silenceNs())
-                .clientLivenessTimeoutNs(config.silenceNs())
-                .publicationUnblockTimeoutNs(2 * config.silenceNs())
-                .publicationLingerTimeoutNs(Math.min(LINGER_NS, config.silenceNs()));
+                .imageLivenessTimeoutNs(config.inactivityTimeoutNs())
+                .publicationConnectionTimeoutNs(config.inactivityTimeoutNs())
+                .clientLivenessTimeoutNs(config.inactivityTimeoutNs())
+                .publicationUnblockTimeoutNs(2 * config.inactivityTimeoutNs())
+                .publicationLingerTimeoutNs(Math.min(LINGER_NS, config.inactivityTimeoutNs()));
     }
 
-    /** How much room buffers need and have. A mapped file that outgrows its file system ends the process, so it is asked before. */
-    static final class Room {
-        private static final int TERMS = 3;
+    /**
+     * Space checks for log buffers. They run in advance, because writing to a mapped file on a full file system crashes
+     * the JVM.
+     */
+    static final class LogBufferSpace {
+        private static final int TERM_COUNT = 3;
         private static final int PAGE_BYTES = 4096;
 
-        private Room() {}
+        private LogBufferSpace() {}
 
-        /** What the log of one direction of a connection takes. */
+        /** Returns the size of the log buffer for one direction of a connection. */
         static long logBytes(final int termBytes) {
-            return (long) TERMS * termBytes + PAGE_BYTES;
+            return (long) TERM_COUNT * termBytes + PAGE_BYTES;
         }
 
         static long usableBytes(final Path directory) {
@@ -180,42 +176,14 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
             }
         }
 
-        static TransportException missing(
+        static TransportException insufficientSpace(
                 final Path directory, final long neededBytes, final String option, final @Nullable Throwable cause) {
             return new TransportException(
                     NextStep.FAIL_RUN,
-                    "no room for Aeron's buffers in " + directory + ": " + neededBytes + " bytes are needed, "
+                    "not enough space for Aeron's buffers in " + directory + ": " + neededBytes + " bytes are needed, "
                             + usableBytes(directory) + " are free; " + option
-                            + " sets how much, or enlarge the file system that holds the directory",
+                            + " determines the size, or enlarge the file system that holds the directory",
                     cause == null ? new IOException("no space left") : cause);
-        }
-    }
-
-    /**
-     * Passes on the errors of Aeron's agents: without its warnings, and said for a user where the user can do something.
-     *
-     * @param errors is told.
-     * @param directory the driver's.
-     * @param config the driver's.
-     */
-    record DriverErrors(ErrorHandler errors, Path directory, DriverConfig config) implements ErrorHandler {
-        @Override
-        public void onError(final Throwable error) {
-            if (error instanceof StorageSpaceException) {
-                errors.onError(noRoom(error));
-            } else if (!(error instanceof AeronException aeron) || aeron.category() != AeronException.Category.WARN) {
-                errors.onError(error);
-            }
-        }
-
-        /**
-         * Says that a connection's buffers find no room.
-         *
-         * @param cause what Aeron said.
-         * @return the exception for it.
-         */
-        TransportException noRoom(final Throwable cause) {
-            return Room.missing(directory, Room.logBytes(config.termBytes()), "term=" + config.termBytes(), cause);
         }
     }
 }

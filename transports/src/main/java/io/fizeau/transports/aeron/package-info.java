@@ -1,4 +1,4 @@
-/** Aeron as two transports, over UDP and in shared memory, with a media driver in the process or outside. */
+/** The Aeron transports, over UDP and IPC, with an embedded or external media driver. */
 @NullMarked
 package io.fizeau.transports.aeron;
 

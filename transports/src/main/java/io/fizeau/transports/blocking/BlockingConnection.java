@@ -2,31 +2,33 @@ package io.fizeau.transports.blocking;
 
 import io.fizeau.core.memory.BufferLease;
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.FrameReader;
 import io.fizeau.transports.framing.Framing;
+import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.framing.StreamFraming.MessageReader.Outcome;
-import io.fizeau.transports.loop.Lifecycle;
-import io.fizeau.transports.loop.LivingConnection;
+import io.fizeau.transports.loop.ConnectionLifecycle;
+import io.fizeau.transports.loop.LifecycleConnection;
 import io.fizeau.transports.socket.MessageProgress;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** One connection with a stream each way, delivered by the caller who polls it or by a thread of its own. */
-final class BlockingConnection extends LivingConnection {
-    private static final int FIRST_BYTES = 8 << 10;
-    private static final int BULK_BYTES = 64 << 10;
-    private static final int OWN_LIMIT = 256;
+/**
+ * A connection over a blocking stream. Messages are delivered by the polling caller or by a dedicated internal thread.
+ */
+final class BlockingConnection extends LifecycleConnection {
+    private static final int INITIAL_BUFFER_BYTES = 8 << 10;
+    private static final int BULK_BUFFER_BYTES = 64 << 10;
+    private static final int INTERNAL_POLL_LIMIT = 256;
     /** An estimate for the socket, the thread and the initial buffers. */
     private static final long STATE_BYTES = 20 << 10;
 
@@ -34,70 +36,70 @@ final class BlockingConnection extends LivingConnection {
     private final BlockingNode node;
     private final BlockingStream stream;
     private final @Nullable BlockingListener listener;
-    private final Lifecycle life;
+    private final ConnectionLifecycle lifecycle;
     private final FrameReader reader;
     private final BlockingSender sender;
     private final ReceiveBuffer in;
     private final MessageProgress progress;
-    private final IdleStrategy idle;
-    private final long deadlineNs;
-    private volatile boolean isShakenHands; // by the delivering thread
-    private @Nullable Thread ownThread; // by that thread, and of use to it only
-    private boolean isFlushDue; // by the delivering thread
-    private boolean hasUndelivered; // by the delivering thread
-    private boolean isRetrying; // by the delivering thread
+    private final IdleStrategy idleStrategy;
+    private final long handshakeDeadlineNs;
+    private volatile boolean isHandshakeComplete; // written by the delivering thread
+    private @Nullable Thread internalThread; // written by, and only meaningful to, that thread
+    private boolean isFlushPending; // delivering thread only
+    private boolean hasUndelivered; // delivering thread only
+    private boolean isRetrying; // delivering thread only
 
     BlockingConnection(
             final BlockingNode node,
             final BlockingStream stream,
             final ConnectionHandler handler,
-            final Driving driving,
+            final ThreadingMode threadingMode,
             final @Nullable BlockingListener listener) {
-        super(node.stack.transport(), stream.remote(), driving, node.stack.maxMessageBytes());
+        super(node.stack.transport(), stream.remote(), threadingMode, node.stack.maxMessageBytes());
         this.node = node;
         this.stream = stream;
         this.listener = listener;
-        this.idle = node.newIdleStrategy();
-        this.deadlineNs = System.nanoTime() + node.stack.openTimeoutNs();
-        this.life = new Lifecycle(this, handler, node.context.errors(), this::release, listener == null);
-        this.reader = new FrameReader(this, handler, life, maxMessageBytes());
-        this.sender = new BlockingSender(stream, life, node.stack, driving == Driving.OWN);
-        this.in = stream.newReceiveBuffer(FIRST_BYTES).budgeted();
+        this.idleStrategy = node.newIdleStrategy();
+        this.handshakeDeadlineNs = System.nanoTime() + node.stack.handshakeTimeoutNs();
+        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, listener == null);
+        this.reader = new FrameReader(this, handler, lifecycle, maxMessageBytes());
+        this.sender = new BlockingSender(stream, lifecycle, node.stack, threadingMode == ThreadingMode.INTERNAL);
+        this.in = stream.newReceiveBuffer(INITIAL_BUFFER_BYTES).budgeted();
         this.progress = new MessageProgress(node.stack.messageTimeoutNs());
     }
 
     /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
     boolean admit() {
         try {
-            memory.admit(STATE_BYTES + stream.stateBytes(), FIRST_BYTES + BufferLease.UNCOUNTED_BYTES);
+            memory.admit(STATE_BYTES + stream.stateBytes(), INITIAL_BUFFER_BYTES + BufferLease.UNCOUNTED_BYTES);
             return true;
-        } catch (final MemoryBudget.ExceededException e) {
-            refuse(PeerRefusedException.ofMemory(e));
+        } catch (final MemoryBudgetExceededException e) {
+            reject(PeerRejectedException.memoryBudgetExceeded(e));
             return false;
         }
     }
 
-    /** Connects and introduces itself, or closes as unreachable. Blocks, for the connect time-out at the most. */
+    /** Connects and sends the preface, or closes the connection on failure. Blocks for at most the connect timeout. */
     void connect() {
         try {
             stream.connect();
-            isShakenHands = true;
-            sender.introduce(node.introduction);
-        } catch (final PeerRefusedException e) {
-            refuse(e);
+            isHandshakeComplete = true;
+            sender.sendPreface(node.preface);
+        } catch (final PeerRejectedException e) {
+            reject(e);
             return;
         } catch (final IOException e) {
-            life.close(isShakenHands ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
+            lifecycle.close(isHandshakeComplete ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             return;
         }
-        if (driving() == Driving.OWN) {
-            ownThread = Thread.currentThread();
+        if (threadingMode() == ThreadingMode.INTERNAL) {
+            internalThread = Thread.currentThread();
         }
-        life.open();
-        flushCallbacks();
+        lifecycle.open();
+        flushAfterCallbacks();
     }
 
-    /** Connects, and then delivers until the connection closes. The whole life of a thread of its own. */
+    /** Connects and then delivers messages until the connection closes. Entry point of a client's internal thread. */
     void connectAndRun() {
         try {
             connect();
@@ -107,17 +109,17 @@ final class BlockingConnection extends LivingConnection {
         run();
     }
 
-    /** Delivers until the connection closes. The whole life of a thread of its own, once connected or accepted. */
+    /** Delivers messages until the connection closes. Runs on the internal thread. */
     void run() {
-        ownThread = Thread.currentThread();
+        internalThread = Thread.currentThread();
         try {
-            if (listener != null && !awaitIntroduction()) {
+            if (listener != null && !awaitPreface()) {
                 return;
             }
-            while (life.isOpen()) {
-                final int messages = receive(OWN_LIMIT);
+            while (lifecycle.isOpen()) {
+                final int messages = receive(INTERNAL_POLL_LIMIT);
                 if (isRetrying) {
-                    idle.idle(messages);
+                    idleStrategy.idle(messages);
                 }
             }
         } catch (final Throwable t) {
@@ -125,45 +127,45 @@ final class BlockingConnection extends LivingConnection {
         }
     }
 
-    /** Closes it whatever was thrown: with this thread ended nobody else would. */
+    /** Closes the connection on any throwable, because no other thread would. */
     private void fail(final Throwable t) {
-        if (t instanceof MemoryBudget.ExceededException e) {
-            refuse(PeerRefusedException.ofMemory(e));
+        if (t instanceof MemoryBudgetExceededException e) {
+            reject(PeerRejectedException.memoryBudgetExceeded(e));
             return;
         }
-        life.fail(
+        lifecycle.fail(
                 t instanceof OutOfMemoryError e
-                        ? SocketErrors.noMemory(
+                        ? SocketErrors.outOfMemory(
                                 node.stack.transport(), stream.remote().text(), e)
                         : t);
     }
 
-    /** Blocks until the peer has introduced itself; the listener closes the connection of one that never does. */
-    private boolean awaitIntroduction() {
+    /** Blocks until the peer's preface has arrived. The listener closes the connection on timeout. */
+    private boolean awaitPreface() {
         try {
             stream.accept();
-            isShakenHands = true;
-        } catch (final PeerRefusedException e) {
-            refuse(e);
+            isHandshakeComplete = true;
+        } catch (final PeerRejectedException e) {
+            reject(e);
             return false;
         } catch (final IOException e) {
-            life.close(CloseReason.PEER_LOST);
+            lifecycle.close(CloseReason.PEER_LOST);
             return false;
         }
-        while (life.state() == ConnectionState.CONNECTING) {
-            in.makeRoom(Framing.INTRODUCTION_BYTES);
+        while (lifecycle.state() == ConnectionState.CONNECTING) {
+            in.ensureWritable(Framing.PREFACE_BYTES);
             if (!fill()) {
                 continue;
             }
-            switch (Framing.check(in, node.introduction)) {
+            switch (Framing.checkPreface(in, node.preface)) {
                 case VALID -> {
-                    if (life.open()) {
-                        flushCallbacks();
-                        deliver(OWN_LIMIT);
+                    if (lifecycle.open()) {
+                        flushAfterCallbacks();
+                        deliver(INTERNAL_POLL_LIMIT);
                     }
-                    return life.isOpen();
+                    return lifecycle.isOpen();
                 }
-                case WRONG -> refuse(PeerRefusedException.ofIntroduction(maxMessageBytes()));
+                case INVALID -> reject(PeerRejectedException.invalidPreface(maxMessageBytes()));
                 default -> {}
             }
         }
@@ -172,12 +174,12 @@ final class BlockingConnection extends LivingConnection {
 
     @Override
     public int poll(final int limit) {
-        if (driving() != Driving.CALLER || !life.isOpen()) {
+        if (threadingMode() != ThreadingMode.CALLER || !lifecycle.isOpen()) {
             return 0;
         }
         try {
             return receive(limit);
-        } catch (final OutOfMemoryError | MemoryBudget.ExceededException e) {
+        } catch (final OutOfMemoryError | MemoryBudgetExceededException e) {
             fail(e);
             return 0;
         }
@@ -190,35 +192,35 @@ final class BlockingConnection extends LivingConnection {
                 return messages;
             }
         }
-        if (!life.isOpen()) {
+        if (!lifecycle.isOpen()) {
             return 0;
         }
-        in.rest();
-        in.makeRoomTowards(FrameReader.frameBytes(in) - in.available());
+        in.shrinkIfEmpty();
+        in.growTowards(FrameReader.frameBytes(in) - in.available());
         return fill() ? deliver(limit) : 0;
     }
 
-    /** Reads once, and waits for it; false if nothing came. A time-out in the middle of a frame loses none of it. */
+    /** Performs one blocking read and returns whether it added bytes. A timeout in mid-frame loses no data. */
     private boolean fill() {
-        final int room = in.capacity() - in.end();
+        final int freeBytes = in.capacity() - in.writerIndex();
         final int count;
         try {
             count = stream.read(in);
-        } catch (final PeerRefusedException e) {
-            refuse(e);
+        } catch (final PeerRejectedException e) {
+            reject(e);
             return false;
         } catch (final IOException e) {
-            life.close(CloseReason.PEER_LOST);
+            lifecycle.close(CloseReason.PEER_LOST);
             return false;
         }
         if (count < 0) {
-            final boolean isWhole = in.available() == 0 && !sender.wasReset();
-            life.close(isWhole ? CloseReason.PEER_CLOSED : CloseReason.PEER_LOST);
+            final boolean isCleanEof = in.available() == 0 && !sender.wasReset();
+            lifecycle.close(isCleanEof ? CloseReason.PEER_CLOSED : CloseReason.PEER_LOST);
             return false;
         }
-        if (count == room && in.capacity() < BULK_BYTES) {
-            // More is waiting than fits: a stream of many messages, worth larger reads.
-            in.makeRoom(BULK_BYTES - in.available());
+        if (count == freeBytes && in.capacity() < BULK_BUFFER_BYTES) {
+            // The read filled the buffer, so the peer is streaming and larger reads pay off.
+            in.ensureWritable(BULK_BUFFER_BYTES - in.available());
         }
         return count > 0;
     }
@@ -226,76 +228,76 @@ final class BlockingConnection extends LivingConnection {
     private int deliver(final int limit) {
         hasUndelivered = false;
         isRetrying = false;
-        if (!life.enter()) {
+        if (!lifecycle.beginDelivery()) {
             return 0;
         }
         int messages = 0;
         try {
             messages = reader.deliver(in, limit);
         } catch (final Throwable t) {
-            life.fail(t);
+            lifecycle.fail(t);
         }
-        life.leave();
-        if (life.isOpen()) {
-            flushCallbacks();
-            afterDelivery(reader.outcome());
-            progress.note(messages > 0, reader.outcome() == Outcome.INCOMPLETE ? in.available() : 0);
+        lifecycle.endDelivery();
+        if (lifecycle.isOpen()) {
+            flushAfterCallbacks();
+            afterDelivery(reader.lastResult());
+            progress.update(messages > 0, reader.lastResult() == ReadResult.INCOMPLETE ? in.available() : 0);
         }
         return messages;
     }
 
-    /** Nobody else knows when the callbacks of a connection with a thread of its own are done. */
-    private void flushCallbacks() {
-        if (isFlushDue) {
-            isFlushDue = false;
-            sender.pushOn();
+    /** Flushes batched sends from callbacks. On an internal thread, the caller cannot know when those have returned. */
+    private void flushAfterCallbacks() {
+        if (isFlushPending) {
+            isFlushPending = false;
+            sender.tryWritePending();
         }
     }
 
-    private void afterDelivery(final Outcome outcome) {
-        if (outcome == Outcome.GARBAGE) {
-            refuse(PeerRefusedException.ofMessage(maxMessageBytes()));
-        } else if (outcome == Outcome.RETRY && sender.isBroken()) {
-            // Nothing can be answered any more, and as long as this message waits nobody reads the end of the stream.
-            life.close(CloseReason.PEER_LOST);
+    private void afterDelivery(final ReadResult outcome) {
+        if (outcome == ReadResult.MALFORMED) {
+            reject(PeerRejectedException.invalidMessage(maxMessageBytes()));
+        } else if (outcome == ReadResult.RETRY && sender.isBroken()) {
+            // No response can be sent any more, and retrying this message would prevent reading EOF.
+            lifecycle.close(CloseReason.PEER_LOST);
         } else {
-            isRetrying = outcome == Outcome.RETRY;
-            hasUndelivered = isRetrying || (outcome == Outcome.LIMIT && in.available() > 0);
+            isRetrying = outcome == ReadResult.RETRY;
+            hasUndelivered = isRetrying || (outcome == ReadResult.LIMIT_REACHED && in.available() > 0);
         }
     }
 
-    /** Closes the connection of a peer that breaks the protocol, and says so in one line, unless it was closed already. */
-    private void refuse(final PeerRefusedException e) {
-        if (!life.isClosed()) {
-            node.refused(stream.remote(), listener, e);
-            life.close(CloseReason.PROTOCOL_ERROR);
+    /** Reports a protocol violation and closes the connection, unless it is already closed. */
+    private void reject(final PeerRejectedException e) {
+        if (!lifecycle.isClosed()) {
+            node.reportRejection(stream.remote(), listener, e);
+            lifecycle.close(CloseReason.PROTOCOL_ERROR);
         }
     }
 
     /**
-     * Ends a peer that has not introduced itself in time, or does not go on with a message. By the accepting thread.
+     * Closes the connection if the handshake or a partially received message has timed out. Called by the acceptor
+     * thread.
      *
-     * @param nowNs the time.
-     * @return true if it is closed.
+     * @return whether the connection is closed.
      */
-    boolean expire(final long nowNs) {
-        if (life.state() != ConnectionState.CONNECTING) {
-            if (life.isOpen() && progress.isStuck(nowNs)) {
-                refuse(PeerRefusedException.ofUnfinishedMessage(node.stack.messageTimeoutNs()));
+    boolean closeIfTimedOut(final long nowNs) {
+        if (lifecycle.state() != ConnectionState.CONNECTING) {
+            if (lifecycle.isOpen() && progress.isTimedOut(nowNs)) {
+                reject(PeerRejectedException.messageTimeout(node.stack.messageTimeoutNs()));
             }
-            return life.isClosed();
+            return lifecycle.isClosed();
         }
-        if (nowNs - deadlineNs < 0) {
+        if (nowNs - handshakeDeadlineNs < 0) {
             return false;
         }
-        refuse(PeerRefusedException.ofSilence(isShakenHands, node.stack.openTimeoutNs()));
+        reject(PeerRejectedException.openTimeout(isHandshakeComplete, node.stack.handshakeTimeoutNs()));
         return true;
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        if (sender.isGathering() && Thread.currentThread() == ownThread) {
-            isFlushDue = true;
+        if (sender.isBatching() && Thread.currentThread() == internalThread) {
+            isFlushPending = true;
         }
         return sender.send(buffer, offset, length);
     }
@@ -312,25 +314,25 @@ final class BlockingConnection extends LivingConnection {
 
     private void release() {
         memory.close();
-        if (listener != null && life.closeReason() == CloseReason.PROTOCOL_ERROR) {
-            // Before the peer can see its end, so that whoever sees it finds it counted.
+        if (listener != null && lifecycle.closeReason() == CloseReason.PROTOCOL_ERROR) {
+            // Count the rejection before the peer can observe the close.
             listener.onRejected();
         }
         stream.close();
         in.close();
         sender.close();
         if (listener != null) {
-            listener.forget(this);
+            listener.deregister(this);
         }
-        node.forget(this);
+        node.deregister(this);
     }
 
     @Override
-    protected Lifecycle life() {
-        return life;
+    protected ConnectionLifecycle lifecycle() {
+        return lifecycle;
     }
 
-    /** Closes the stream below whoever may be waiting in {@link #close()} for the peer. */
+    /** Aborts the stream, which unblocks a thread that waits for the peer in {@link #close()}. */
     void closeNow() {
         stream.closeNow();
     }

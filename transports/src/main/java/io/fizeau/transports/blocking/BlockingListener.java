@@ -1,12 +1,11 @@
 package io.fizeau.transports.blocking;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
-import io.fizeau.transports.blocking.BlockingSockets.Acceptor;
 import io.fizeau.transports.loop.BaseListener;
-import io.fizeau.transports.loop.OwnThreads;
+import io.fizeau.transports.loop.NodeThreadFactory;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
@@ -16,78 +15,84 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts connections on a thread of its own, and gives each a thread. */
+/** Accepts connections on an acceptor thread and starts one thread per connection. */
 final class BlockingListener extends BaseListener {
-    private static final int EXPIRY_MS = 100;
-    private static final long EXPIRY_NS = TimeUnit.MILLISECONDS.toNanos(EXPIRY_MS);
-    private static final long PAUSE_NS = 100_000_000;
+    private static final int SWEEP_INTERVAL_MS = 100;
+    private static final long SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(SWEEP_INTERVAL_MS);
+    private static final long ACCEPT_BACKOFF_NS = 100_000_000;
 
     private final BlockingNode node;
-    private final Acceptor acceptor;
-    private final Set<BlockingConnection> watched = ConcurrentHashMap.newKeySet();
-    private boolean hasOpening; // by the accepting thread, as the next one
-    private long sweptNs = System.nanoTime();
+    private final BlockingAcceptor acceptor;
+    private final Set<BlockingConnection> connections = ConcurrentHashMap.newKeySet();
+    private boolean hasPendingHandshake; // this and the next field: acceptor thread only
+    private long lastSweepNs = System.nanoTime();
 
     @Nullable
-    Thread thread; // written once, before anybody else knows the listener
+    Thread thread; // written once, before the listener is published
 
-    BlockingListener(final BlockingNode node, final Acceptor acceptor, final ConnectionHandler handler) {
-        super(acceptor.address(), Driving.OWN, handler);
+    BlockingListener(final BlockingNode node, final BlockingAcceptor acceptor, final ConnectionHandler handler) {
+        super(acceptor.address(), ThreadingMode.INTERNAL, handler);
         this.node = node;
         this.acceptor = acceptor;
     }
 
-    /** Accepts until it is closed. The whole life of the accepting thread. */
+    /** Accepts connections until the listener is closed. Entry point of the acceptor thread. */
     void run() {
         while (!acceptor.isClosed()) {
             try {
-                final BlockingStream peer = acceptor.accept(waitMs());
+                final BlockingStream peer = acceptor.accept(acceptTimeoutMs());
                 if (peer != null) {
                     onAccepted();
-                    node.accepted(peer, this, watched);
-                    hasOpening = true;
+                    node.onAccepted(peer, this, connections);
+                    hasPendingHandshake = true;
                 }
             } catch (final IOException e) {
-                onFailed(SocketErrors.failed("accept at " + address().text(), e));
+                onFailed(SocketErrors.operationFailed("accept at " + address().text(), e));
             } catch (final TransportException e) {
                 onFailed(e);
             } catch (final OutOfMemoryError e) {
-                onFailed(SocketErrors.noMemory(
+                onFailed(SocketErrors.outOfMemory(
                         node.stack.transport(), "a peer at " + address().text(), e));
             }
-            expire();
+            sweepTimeouts();
         }
     }
 
-    /** The wait ends by itself only while there are peers: often for those that have yet to introduce themselves, seldom for others. */
-    private int waitMs() {
-        if (watched.isEmpty()) {
+    /** Returns the accept timeout: none without connections, short while a handshake is pending, and long otherwise. */
+    private int acceptTimeoutMs() {
+        if (connections.isEmpty()) {
             return 0;
         }
-        final long lookMs = TimeUnit.NANOSECONDS.toMillis(MessageProgress.lookNs(node.stack.messageTimeoutNs()));
-        return hasOpening ? EXPIRY_MS : (int) Math.max(EXPIRY_MS, Math.min(lookMs, Integer.MAX_VALUE));
+        final long checkIntervalMs =
+                TimeUnit.NANOSECONDS.toMillis(MessageProgress.checkIntervalNs(node.stack.messageTimeoutNs()));
+        return hasPendingHandshake
+                ? SWEEP_INTERVAL_MS
+                : (int) Math.max(SWEEP_INTERVAL_MS, Math.min(checkIntervalMs, Integer.MAX_VALUE));
     }
 
-    /** Now and then, so that a rush of peers is not gone through for each of them. */
-    private void expire() {
+    /**
+     * Closes timed-out connections. Rate-limited, so that a burst of accepts does not scan all connections each time.
+     */
+    private void sweepTimeouts() {
         final long nowNs = System.nanoTime();
-        if (nowNs - sweptNs >= EXPIRY_NS) {
-            sweptNs = nowNs;
-            watched.removeIf(connection -> connection.expire(nowNs));
-            hasOpening = watched.stream().anyMatch(connection -> connection.state() == ConnectionState.CONNECTING);
+        if (nowNs - lastSweepNs >= SWEEP_INTERVAL_NS) {
+            lastSweepNs = nowNs;
+            connections.removeIf(connection -> connection.closeIfTimedOut(nowNs));
+            hasPendingHandshake =
+                    connections.stream().anyMatch(connection -> connection.state() == ConnectionState.CONNECTING);
         }
     }
 
-    /** Drops a closed connection at once, because its buffers have left the budget. By any thread. */
-    void forget(final BlockingConnection connection) {
-        watched.remove(connection);
+    /** Removes a closed connection immediately, because its buffers no longer count against the budget. Thread-safe. */
+    void deregister(final BlockingConnection connection) {
+        connections.remove(connection);
     }
 
     private void onFailed(final TransportException e) {
         if (!acceptor.isClosed()) {
-            // Out of descriptors or threads, as a rule: waiting peers stay, so look away for a while.
+            // Usually out of descriptors or threads. Pending peers stay in the backlog, so back off.
             node.context.errors().onError(e);
-            LockSupport.parkNanos(this, PAUSE_NS);
+            LockSupport.parkNanos(this, ACCEPT_BACKOFF_NS);
         }
     }
 
@@ -99,11 +104,11 @@ final class BlockingListener extends BaseListener {
             SocketErrors.report(
                     node.context, "close the listener at " + address().text(), e);
         }
-        node.forget(this);
-        final Thread accepting = thread;
-        if (accepting != null) {
-            // As long as it is inside accept, the kernel keeps the port.
-            OwnThreads.join(accepting, node.context);
+        node.deregister(this);
+        final Thread acceptorThread = thread;
+        if (acceptorThread != null) {
+            // The kernel keeps the port bound while that thread is in accept().
+            NodeThreadFactory.join(acceptorThread, node.context);
         }
     }
 }

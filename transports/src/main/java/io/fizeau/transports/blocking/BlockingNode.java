@@ -1,18 +1,17 @@
 package io.fizeau.transports.blocking;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.blocking.BlockingStream.Deadline;
 import io.fizeau.transports.framing.Framing;
-import io.fizeau.transports.loop.OwnThreads;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.loop.NodeThreadFactory;
+import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
 import java.util.HashSet;
 import java.util.List;
@@ -21,36 +20,36 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** The sockets and threads of one end. Every method may be called by any thread. */
+/** A node that owns blocking sockets and their threads. Thread-safe. */
 final class BlockingNode implements Node {
-    /** How long the goodbyes of all connections may take together, and how much more for each of them. */
-    private static final long GOODBYES_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    /** The shared time budget for closing all connections gracefully. Each connection adds the amount below. */
+    private static final long CLOSE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private static final long GOODBYE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long CLOSE_TIMEOUT_PER_CONNECTION_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     final BlockingStack stack;
     final NodeContext context;
-    final byte[] introduction;
+    final byte[] preface;
 
-    private final Object guard = new Object();
-    private final Set<BlockingConnection> connections = new HashSet<>(); // under the guard
-    private final Set<BlockingListener> listeners = new HashSet<>(); // under the guard
-    private final Set<Thread> threads = new HashSet<>(); // under the guard
-    private boolean isClosed; // under the guard
+    private final Object lock = new Object();
+    private final Set<BlockingConnection> connections = new HashSet<>(); // guarded by lock
+    private final Set<BlockingListener> listeners = new HashSet<>(); // guarded by lock
+    private final Set<Thread> threads = new HashSet<>(); // guarded by lock
+    private boolean isClosed; // guarded by lock
 
     BlockingNode(final BlockingStack stack, final NodeContext context) {
         this.stack = stack;
         this.context = context;
-        this.introduction = Framing.introduction(stack.maxMessageBytes());
+        this.preface = Framing.preface(stack.maxMessageBytes());
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        BlockingStack.DRIVING.forListening(stack.threads().choice()); // it is always OWN, or not offered
+        BlockingStack.THREADING.serverMode(stack.threads().choice()); // throws unless INTERNAL is allowed
         final BlockingListener listener =
                 new BlockingListener(this, stack.sockets().listen(address), handler);
         try {
-            synchronized (guard) {
+            synchronized (lock) {
                 if (isClosed) {
                     throw SocketErrors.nodeClosed(context.name());
                 }
@@ -66,42 +65,45 @@ final class BlockingNode implements Node {
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final Driving driving =
-                BlockingStack.DRIVING.forConnecting(stack.threads().choice());
-        final BlockingStream stream = stack.sockets().open(address, driving == Driving.CALLER);
-        final BlockingConnection connection = new BlockingConnection(this, stream, handler, driving, null);
-        if (!register(connection, stream, driving == Driving.OWN ? connection::connectAndRun : null)) {
+        final ThreadingMode threadingMode =
+                BlockingStack.THREADING.clientMode(stack.threads().choice());
+        final BlockingStream stream = stack.sockets().open(address, threadingMode == ThreadingMode.CALLER);
+        final BlockingConnection connection = new BlockingConnection(this, stream, handler, threadingMode, null);
+        if (!register(connection, stream, threadingMode == ThreadingMode.INTERNAL ? connection::connectAndRun : null)) {
             throw SocketErrors.nodeClosed(context.name());
         }
-        if (driving == Driving.CALLER) {
+        if (threadingMode == ThreadingMode.CALLER) {
             connection.connect();
         }
         return connection;
     }
 
-    void accepted(final BlockingStream stream, final BlockingListener listener, final Set<BlockingConnection> watched) {
+    void onAccepted(
+            final BlockingStream stream,
+            final BlockingListener listener,
+            final Set<BlockingConnection> listenerConnections) {
         final BlockingConnection connection;
         try {
-            connection = new BlockingConnection(this, stream, listener.handler(), Driving.OWN, listener);
+            connection = new BlockingConnection(this, stream, listener.handler(), ThreadingMode.INTERNAL, listener);
         } catch (final OutOfMemoryError e) {
             stream.close();
-            throw SocketErrors.noMemory(stack.transport(), stream.remote().text(), e);
+            throw SocketErrors.outOfMemory(stack.transport(), stream.remote().text(), e);
         }
         if (connection.admit() && register(connection, stream, connection::run)) {
-            watched.add(connection);
+            listenerConnections.add(connection);
         }
     }
 
-    /** If it does not come to a registration, the stream is closed. */
+    /** Registers a connection and starts its thread, if any. Closes the stream on failure. */
     private boolean register(
-            final BlockingConnection connection, final BlockingStream stream, final @Nullable Runnable ownThread) {
+            final BlockingConnection connection, final BlockingStream stream, final @Nullable Runnable internalTask) {
         boolean isRegistered = false;
         try {
-            synchronized (guard) {
+            synchronized (lock) {
                 if (!isClosed) {
                     connections.add(connection);
-                    if (ownThread != null) {
-                        start(ownThread);
+                    if (internalTask != null) {
+                        start(internalTask);
                     }
                     isRegistered = true;
                 }
@@ -109,81 +111,75 @@ final class BlockingNode implements Node {
         } finally {
             if (!isRegistered) {
                 connection.memory.close();
-                forget(connection);
+                deregister(connection);
                 stream.close();
             }
         }
         return isRegistered;
     }
 
-    /** Under the guard, so that the end of the new thread finds it noted. */
-    private Thread start(final Runnable work) {
+    /** Starts a thread. The caller must hold the lock, so that the thread is registered before it can exit. */
+    private Thread start(final Runnable task) {
         try {
             final Thread thread = stack.threads()
                     .kind()
                     .start(
                             () -> {
                                 try {
-                                    work.run();
+                                    task.run();
                                 } finally {
-                                    ended(Thread.currentThread());
+                                    onThreadExit(Thread.currentThread());
                                 }
                             },
                             context);
             threads.add(thread);
             return thread;
         } catch (final OutOfMemoryError e) {
-            // That is how the system's refusal is told.
+            // The JVM reports a failed thread creation as OutOfMemoryError.
             throw new TransportException(
                     NextStep.FAIL_RUN,
-                    "node " + context.name() + " has no thread for a connection: " + e.getMessage()
+                    "node " + context.name() + " cannot create a thread for a connection: " + e.getMessage()
                             + "; raise the limit on threads (ulimit -u, pids.max), or use fewer connections",
                     e);
         }
     }
 
-    private void ended(final Thread thread) {
-        synchronized (guard) {
+    private void onThreadExit(final Thread thread) {
+        synchronized (lock) {
             if (!isClosed) {
                 threads.remove(thread);
             }
         }
     }
 
-    void forget(final BlockingConnection connection) {
-        synchronized (guard) {
+    void deregister(final BlockingConnection connection) {
+        synchronized (lock) {
             connections.remove(connection);
         }
     }
 
-    void forget(final BlockingListener listener) {
-        synchronized (guard) {
+    void deregister(final BlockingListener listener) {
+        synchronized (lock) {
             listeners.remove(listener);
         }
     }
 
     /**
-     * Says that a peer was refused.
+     * Reports a rejected peer to the error handler.
      *
-     * @param peer who.
-     * @param listener where it came to, or null if it was connected to from here.
-     * @param refusal why.
+     * @param listener the accepting listener, or null for an outbound connection.
      */
-    void refused(final Address peer, final @Nullable BlockingListener listener, final PeerRefusedException refusal) {
+    void reportRejection(
+            final Address peer, final @Nullable BlockingListener listener, final PeerRejectedException cause) {
         final String where = listener == null ? "" : " at " + listener.address().text();
         context.errors()
                 .onError(new TransportException(
-                        listener == null ? NextStep.FAIL_RUN : NextStep.GO_ON,
-                        stack.transport() + " refused " + peer.text() + where + ": " + refusal.getMessage(),
-                        refusal));
+                        listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
+                        stack.transport() + " refused " + peer.text() + where + ": " + cause.getMessage(),
+                        cause));
     }
 
-    /**
-     * Does nothing: connections are polled each by itself, or drive themselves.
-     *
-     * @param limit not used.
-     * @return 0.
-     */
+    /** Returns 0. Connections are polled individually or run on internal threads. */
     @Override
     public int poll(final int limit) {
         return 0;
@@ -194,7 +190,7 @@ final class BlockingNode implements Node {
         final List<BlockingConnection> allConnections;
         final List<BlockingListener> allListeners;
         final List<Thread> allThreads;
-        synchronized (guard) {
+        synchronized (lock) {
             isClosed = true;
             allConnections = List.copyOf(connections);
             allListeners = List.copyOf(listeners);
@@ -202,16 +198,17 @@ final class BlockingNode implements Node {
         }
         allListeners.forEach(BlockingListener::close);
         close(allConnections);
-        allThreads.forEach(thread -> OwnThreads.join(thread, context));
+        allThreads.forEach(thread -> NodeThreadFactory.join(thread, context));
     }
 
-    /** One after the other, with one deadline for all: each may wait a while for a peer that takes no goodbye. */
+    /** Closes the connections sequentially under one deadline, because each may block on an unresponsive peer. */
     private static void close(final List<BlockingConnection> connections) {
         if (connections.isEmpty()) {
             return;
         }
-        final long mostNs = GOODBYES_NS + connections.size() * GOODBYE_NS;
-        final Deadline deadline = Deadline.closing(() -> connections.forEach(BlockingConnection::closeNow), mostNs);
+        final long timeoutNs = CLOSE_TIMEOUT_NS + connections.size() * CLOSE_TIMEOUT_PER_CONNECTION_NS;
+        final CloseDeadline deadline =
+                CloseDeadline.closing(() -> connections.forEach(BlockingConnection::closeNow), timeoutNs);
         try {
             connections.forEach(BlockingConnection::close);
         } finally {
@@ -220,6 +217,6 @@ final class BlockingNode implements Node {
     }
 
     IdleStrategy newIdleStrategy() {
-        return stack.threads().idle().newStrategy();
+        return stack.threads().idleMode().newStrategy();
     }
 }

@@ -3,90 +3,93 @@ package io.fizeau.transports.blocking;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.FrameWriter;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 import io.fizeau.transports.loop.StreamSender;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 
 /**
- * The sending half of a connection: one write for each message, length and body together, or one for many where they are
- * gathered. Waits while the socket takes nothing.
+ * The send side of a blocking connection. It makes one write per message, including the length prefix, or one per
+ * batch. Blocks while the socket buffer is full.
  */
 final class BlockingSender extends StreamSender {
     private final BlockingStream stream;
-    private final Lifecycle life;
-    private final FrameWriter out;
+    private final ConnectionLifecycle lifecycle;
+    private final FrameWriter writer;
     private final int maxMessageBytes;
-    private final boolean isGathering;
+    private final boolean isBatching;
 
-    private boolean isOutputShut; // under the lock
+    private boolean isOutputShutdown; // guarded by the send lock
 
     BlockingSender(
-            final BlockingStream stream, final Lifecycle life, final BlockingStack stack, final boolean isConcurrent) {
+            final BlockingStream stream,
+            final ConnectionLifecycle lifecycle,
+            final BlockingStack stack,
+            final boolean isConcurrent) {
         super(isConcurrent);
         this.stream = stream;
-        this.life = life;
-        this.out = stream.newFrameWriter(stack.gathersBytes()).budgeted();
+        this.lifecycle = lifecycle;
+        this.writer = stream.newFrameWriter(stack.batchBytes()).budgeted();
         this.maxMessageBytes = stack.maxMessageBytes();
-        this.isGathering = stack.gathersBytes() > 0;
+        this.isBatching = stack.batchBytes() > 0;
     }
 
-    /** Whether something may be held back until a flush. */
-    boolean isGathering() {
-        return isGathering;
+    /** Returns whether messages may be buffered until a flush. */
+    boolean isBatching() {
+        return isBatching;
     }
 
-    /** Sends the first bytes of all; before the connection is open. */
-    void introduce(final byte[] introduction) throws IOException {
-        out.appendRaw(introduction);
-        stream.write(out);
-        out.clear();
+    /** Sends the preface, before the connection is open. */
+    void sendPreface(final byte[] preface) throws IOException {
+        writer.appendRaw(preface);
+        stream.write(writer);
+        writer.clear();
     }
 
     @Override
-    protected SendStatus offer(final DirectBuffer buffer, final int offset, final int length) {
-        if (isBroken() || isOutputShut || !life.isOpen()) {
-            return life.notOpen();
+    protected SendStatus doSend(final DirectBuffer buffer, final int offset, final int length) {
+        if (isBroken() || isOutputShutdown || !lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
         if (length > maxMessageBytes) {
             return SendStatus.TOO_LONG;
         }
-        if (!out.append(buffer, offset, length)) {
-            if (!out.grow(length) && !write()) {
+        if (!writer.append(buffer, offset, length)) {
+            if (!writer.grow(length) && !write()) {
                 return SendStatus.CLOSED;
             }
-            if (!out.grow(length)) {
-                return SendStatus.BACK_PRESSURED; // no memory now; others may give some back
+            if (!writer.grow(length)) {
+                return SendStatus.BACK_PRESSURED; // over the memory budget until other connections release some
             }
-            out.append(buffer, offset, length);
+            writer.append(buffer, offset, length);
         }
-        return isGathering || write() ? SendStatus.ACCEPTED : SendStatus.CLOSED;
+        return isBatching || write() ? SendStatus.ACCEPTED : SendStatus.CLOSED;
     }
 
     @Override
-    protected SendStatus writeOut() {
-        if (isBroken() || !life.isOpen()) {
-            return life.notOpen();
+    protected SendStatus doFlush() {
+        if (isBroken() || !lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
-        return out.isEmpty() || write() ? SendStatus.ACCEPTED : SendStatus.CLOSED;
+        return writer.isEmpty() || write() ? SendStatus.ACCEPTED : SendStatus.CLOSED;
     }
 
-    /** Nothing but the end of the peer's own stream shows that it has read all. */
+    /** Half-closes the stream. Only the peer's EOF confirms that it has read everything. */
     @Override
-    protected SendStatus endOutput() {
-        if (isOutputShut && life.closeReason() == CloseReason.PEER_CLOSED && !isBroken()) {
+    protected SendStatus doShutdownOutput() {
+        if (isOutputShutdown && lifecycle.closeReason() == CloseReason.PEER_CLOSED && !isBroken()) {
             return SendStatus.ACCEPTED;
         }
-        final SendStatus status = writeOut();
+        final SendStatus status = doFlush();
         if (status != SendStatus.ACCEPTED) {
             return status;
         }
-        if (!isOutputShut) {
-            isOutputShut = true;
+        if (!isOutputShutdown) {
+            isOutputShutdown = true;
             try {
                 stream.shutdownOutput();
             } catch (final IOException e) {
-                breakOff(e);
+                onWriteFailure(e);
                 return SendStatus.CLOSED;
             }
         }
@@ -94,25 +97,25 @@ final class BlockingSender extends StreamSender {
     }
 
     @Override
-    protected void push() {
-        writeOut();
+    protected void doWritePending() {
+        doFlush();
     }
 
-    /** Writes all that waits, and waits until it is written; false if it never will be. */
+    /** Writes all buffered bytes, blocking as needed. Returns false if the connection is broken. */
     private boolean write() {
         try {
-            stream.write(out);
+            stream.write(writer);
             return true;
         } catch (final IOException e) {
-            breakOff(e);
+            onWriteFailure(e);
             return false;
         } finally {
-            out.clear();
+            writer.clear();
         }
     }
 
-    /** Gives back the memory of a connection that has ended. By any thread. */
+    /** Releases the memory of a closed connection. Thread-safe. */
     void close() {
-        out.close();
+        writer.close();
     }
 }

@@ -1,14 +1,13 @@
 package io.fizeau.transports.blocking;
 
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.blocking.ThreadKind.BlockingThreads;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.transports.loop.BaseTransport;
 import io.fizeau.transports.socket.SocketOptions;
 import java.time.Duration;
@@ -16,72 +15,66 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a node of this family is made of, and what all of them have in common. Immutable and thread-safe.
+ * The configuration of a blocking-socket node. Immutable and thread-safe.
  *
- * @param transport the transport's name, for messages.
- * @param sockets which sockets.
- * @param threads whose threads, and of what kind.
- * @param maxMessageBytes the longest message.
- * @param gathersBytes how much a sender gathers before it writes, or 0 if each message is written at once.
- * @param openTimeoutNs how long an accepted peer may take to finish its handshake and to introduce itself.
- * @param messageTimeoutNs how long an accepted peer may let a message stand still that it has begun.
+ * @param transport the transport name, for error messages.
+ * @param sockets the socket factory.
+ * @param threads the threading configuration.
+ * @param maxMessageBytes the max message length.
+ * @param batchBytes the batch size, or 0 to write each message immediately.
+ * @param handshakeTimeoutNs the time allowed for an accepted peer's handshake and preface.
+ * @param messageTimeoutNs the max time that an accepted peer may stall in the middle of a message.
  */
 public record BlockingStack(
         String transport,
         BlockingSockets sockets,
-        BlockingThreads threads,
+        BlockingThreadConfig threads,
         int maxMessageBytes,
-        int gathersBytes,
-        long openTimeoutNs,
+        int batchBytes,
+        long handshakeTimeoutNs,
         long messageTimeoutNs) {
-    /** How long a poll waits. */
+    /** The max time for which a poll blocks. */
     public static final Option<Duration> READ_TIMEOUT = Option.duration(
             "readTimeout",
             Duration.ofMillis(100),
             Duration.ZERO,
             Duration.ofHours(1),
-            "how long a poll waits for a message, in whole milliseconds; 0 for without end, which saves two system calls a read");
+            "max time for which a poll blocks, in whole milliseconds; 0 blocks indefinitely and saves two system calls per read");
 
-    /** Whose threads can drive the nodes: an accepted connection has a thread of its own, a connecting end may be polled. */
-    public static final DrivingSupport DRIVING = new DrivingSupport(Set.of(Driving.OWN), EnumSet.allOf(Driving.class));
+    /** The supported threading modes. Accepted connections use internal threads; clients may also be caller-driven. */
+    public static final ThreadingSupport THREADING =
+            new ThreadingSupport(Set.of(ThreadingMode.INTERNAL), EnumSet.allOf(ThreadingMode.class));
 
     /**
-     * A stack over TCP.
+     * Creates a stack over TCP.
      *
-     * @param transport the transport's name, for messages.
-     * @param settings values for its options and the common ones, {@link #READ_TIMEOUT} and {@link ThreadKind#THREADS} among them.
-     * @param wrapping what is put onto each socket.
-     * @return the stack.
+     * @param transport the transport name, for error messages.
+     * @param settings the transport's and the common options, including {@link #READ_TIMEOUT} and
+     *     {@link ThreadKind#THREADS}.
+     * @param decorator the decorator for each socket, such as TLS.
      */
     public static BlockingStack overTcp(
-            final String transport, final Settings settings, final InetSockets.Wrapping wrapping) {
+            final String transport, final Settings settings, final SocketDecorator decorator) {
         final SocketOptions options = SocketOptions.of(settings);
         return new BlockingStack(
                 transport,
-                new InetSockets(transport, options, readTimeoutMs(settings), wrapping),
-                BlockingThreads.of(settings),
+                new InetSockets(transport, options, readTimeoutMs(settings), decorator),
+                BlockingThreadConfig.of(settings),
                 options.maxMessageBytes(),
-                options.gathersBytes(),
+                options.batchBytes(),
                 options.connectTimeoutNs(),
                 settings.get(SocketOptions.MESSAGE_TIMEOUT).toNanos());
     }
 
-    /**
-     * The read time-out.
-     *
-     * @param settings values that hold {@link #READ_TIMEOUT}.
-     * @return milliseconds, 0 for without end.
-     */
+    /** Returns the value of {@link #READ_TIMEOUT}; 0 means no timeout. */
     public static int readTimeoutMs(final Settings settings) {
         return Math.toIntExact(settings.get(READ_TIMEOUT).toMillis());
     }
 
     /**
-     * What every transport of this family promises; more may be added.
+     * Returns the guarantees common to all blocking-socket transports.
      *
-     * @param maxMessageBytes the longest message.
-     * @param livenessNs within what time a peer's end is noticed.
-     * @return the guarantees.
+     * @param livenessNs the max time to detect that a peer is gone.
      */
     public static Guarantees guarantees(final int maxMessageBytes, final long livenessNs) {
         return BaseTransport.reliable(
@@ -96,12 +89,7 @@ public record BlockingStack(
                 Guarantee.CONCURRENT_SEND);
     }
 
-    /**
-     * Opens a node.
-     *
-     * @param context the node's name, where its threads come from and where its errors go.
-     * @return a new node, which the caller closes.
-     */
+    /** Opens a node, which the caller must close. */
     public Node open(final NodeContext context) {
         return new BlockingNode(this, context);
     }

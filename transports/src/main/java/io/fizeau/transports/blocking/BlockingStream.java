@@ -3,19 +3,17 @@ package io.fizeau.transports.blocking;
 import io.fizeau.core.address.Address;
 import io.fizeau.transports.framing.FrameWriter;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
- * The bytes of one connection, over a socket that blocks: a stream each way.
+ * The duplex byte stream of one connection over a blocking socket.
  *
- * <p><b>Thread-safety.</b> {@link #connect()}, {@link #accept()} and {@link #read} are called by the delivering thread,
- * {@link #write} by one thread at a time, which may be another one and may do so during a read; {@link #close()} by any thread at
- * any time, and it ends whatever waits.
+ * <p><b>Thread safety.</b> The delivering thread calls {@link #connect()}, {@link #accept()} and {@link #read}. One
+ * thread at a time calls {@link #write}, possibly concurrently with a read. Any thread may call {@link #close()} at any
+ * time, which unblocks all other calls.
  *
- * @implSpec The steady path allocates nothing where that can be had.
+ * @implSpec Reads and writes should not allocate in the steady state.
  */
 public interface BlockingStream {
     /** Returns an estimate of the heap bytes that the stream retains in addition to a socket, for the memory budget. */
@@ -24,135 +22,79 @@ public interface BlockingStream {
     }
 
     /**
-     * Connects, with whatever handshake there is. Waits for it, for the connect time-out at the most. Called once, on a stream
-     * that was opened to connect.
+     * Connects and performs the client handshake, if any. Blocks for at most the connect timeout. Called once, on a
+     * client stream.
      *
-     * @throws PeerRefusedException if somebody is there who does not speak the protocol or is not to be trusted.
-     * @throws IOException if nobody is there, or no answer came in time.
+     * @throws PeerRejectedException if the peer violates the protocol or is not trusted.
+     * @throws IOException if the connect is refused or times out.
      */
     void connect() throws IOException;
 
     /**
-     * Ends the accepting side's handshake, if there is one. Waits for it; who takes too long is closed by the listener. Called once, on
-     * a stream that was accepted, by the connection's own thread.
+     * Performs the server handshake, if any. Blocks; the listener closes the stream on timeout. Called once, on an
+     * accepted stream, by the connection's thread.
      *
-     * @throws PeerRefusedException if the peer does not speak the protocol or is not to be trusted.
-     * @throws IOException if the connection broke.
+     * @throws PeerRejectedException if the peer violates the protocol or is not trusted.
+     * @throws IOException if the connection is broken.
      */
     void accept() throws IOException;
 
     /**
-     * Reads once, and waits for something to read.
+     * Performs one blocking read.
      *
-     * @param in takes what comes, and has room; it came from {@link #newReceiveBuffer}.
-     * @return how many bytes were added to it; 0 if nothing came within the read time-out; -1 after an orderly end.
-     * @throws PeerRefusedException if the peer broke the protocol.
-     * @throws IOException if the connection broke.
+     * @param in a buffer from {@link #newReceiveBuffer} with free space.
+     * @return the number of bytes read, 0 on timeout, or -1 at EOF.
+     * @throws PeerRejectedException if the peer violates the protocol.
+     * @throws IOException if the connection is broken.
      */
     int read(ReceiveBuffer in) throws IOException;
 
     /**
-     * Writes all that waits, and waits until it is written.
+     * Writes all pending bytes, blocking as needed.
      *
-     * @param out holds it, and is not changed but for marks of its buffer; it came from {@link #newFrameWriter}.
-     * @throws IOException if the connection broke; nothing can be written any more.
+     * @param out a writer from {@link #newFrameWriter}. Only its buffer's position and limit may change.
+     * @throws IOException if the connection is broken. No further write is possible.
      */
     void write(FrameWriter out) throws IOException;
 
     /**
-     * Half-closes it: the peer reads an orderly end behind what was written, and can still be read from. Called by the writing thread,
-     * once. A read that waits without end gets a time-out from then on, if the socket can have one.
+     * Half-closes the stream: the peer reads EOF after the written bytes and can still send. Called once, by the
+     * writing thread. From then on, reads without a timeout get one if the socket supports it.
      *
-     * @throws IOException if the connection broke.
+     * @throws IOException if the connection is broken.
      */
     void shutdownOutput() throws IOException;
 
-    /** Closes it, so that the peer reads an orderly end where that can be had without waiting. Idempotent. */
+    /** Closes the stream, gracefully if that is possible without waiting. Idempotent. */
     void close();
 
     /**
-     * Closes it without a word to the peer, and without waiting; a {@link #close()} that waits ends. Idempotent.
+     * Aborts the stream without notifying the peer or blocking, and unblocks a pending {@link #close()}. Idempotent.
      *
-     * @implSpec The default is {@link #close()}, for streams that have nobody to wait for there.
+     * @implSpec The default calls {@link #close()}, which suits streams whose close never blocks.
      */
     default void closeNow() {
         close();
     }
 
-    /**
-     * The peer.
-     *
-     * @return where it is, or the address that is connected to.
-     */
+    /** Returns the peer's address. */
     Address remote();
 
     /**
-     * Makes a buffer of the kind that this stream reads into: one over an array, unless overridden.
+     * Creates an empty buffer for {@link #read}. The default is array-backed.
      *
-     * @param capacityBytes its first capacity.
-     * @return an empty buffer.
+     * @param capacityBytes the initial capacity.
      */
     default ReceiveBuffer newReceiveBuffer(final int capacityBytes) {
         return ReceiveBuffer.onHeap(capacityBytes);
     }
 
     /**
-     * Makes a writer of the kind that this stream writes from: one over an array, unless overridden.
+     * Creates an empty writer for {@link #write}. The default is array-backed.
      *
-     * @param gatherBytes how far its buffer grows before it asks to be written out.
-     * @return an empty writer.
+     * @param batchBytes the size to which its buffer may grow before it must be written.
      */
-    default FrameWriter newFrameWriter(final int gatherBytes) {
-        return FrameWriter.onHeap(gatherBytes);
-    }
-
-    /**
-     * Closes a socket when the time is up, for a call that blocks and cannot be told how long to wait.
-     *
-     * <pre>{@code
-     *  try (Deadline deadline = Deadline.closing(socket::close, leftNs)) {
-     *      socket.connect(address);
-     *  }
-     * }</pre>
-     *
-     * <p>By the JDK's own timer: off the hot path, and no thread of the node. Thread-safe.
-     */
-    final class Deadline implements AutoCloseable {
-        private final CompletableFuture<Void> timer = new CompletableFuture<>();
-
-        private Deadline() {}
-
-        /**
-         * Starts one.
-         *
-         * @param close closes the socket without waiting, by the timer's thread, unless this is closed before.
-         * @param delayNs in how many nanoseconds.
-         * @return the deadline.
-         */
-        @SuppressWarnings("FutureReturnValueIgnored") // what follows the close is nobody's business
-        public static Deadline closing(final Runnable close, final long delayNs) {
-            final Deadline deadline = new Deadline();
-            deadline.timer.orTimeout(Math.max(1, delayNs), TimeUnit.NANOSECONDS).whenComplete((none, late) -> {
-                if (late != null) {
-                    close.run();
-                }
-            });
-            return deadline;
-        }
-
-        /**
-         * Whether the time was up before this was closed.
-         *
-         * @return true if the socket was closed, or is just now being closed.
-         */
-        public boolean hasPassed() {
-            return timer.isCompletedExceptionally();
-        }
-
-        /** Calls it off. */
-        @Override
-        public void close() {
-            timer.complete(null);
-        }
+    default FrameWriter newFrameWriter(final int batchBytes) {
+        return FrameWriter.onHeap(batchBytes);
     }
 }

@@ -2,7 +2,6 @@ package io.fizeau.transports.blocking;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.transports.blocking.BlockingSockets.Acceptor;
 import io.fizeau.transports.socket.SocketErrors;
 import io.fizeau.transports.socket.SocketOptions;
 import java.io.Closeable;
@@ -14,44 +13,20 @@ import java.net.SocketTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TCP sockets of {@code java.net}, plain or with TLS put onto them. Immutable and thread-safe.
+ * Blocking {@code java.net} TCP sockets, plain or with TLS. Immutable and thread-safe.
  *
- * @param transport the transport's name, for messages.
- * @param options what the sockets are set to.
- * @param readTimeoutMs how long a read waits where its wait is bounded, in milliseconds; 0 for without end.
- * @param wrapping what is put onto each socket.
+ * @param transport the transport name, for error messages.
+ * @param options the socket options.
+ * @param readTimeoutMs the timeout of streams opened with one; 0 means no timeout.
+ * @param decorator the decorator for each socket.
  */
-public record InetSockets(String transport, SocketOptions options, int readTimeoutMs, InetSockets.Wrapping wrapping)
+public record InetSockets(String transport, SocketOptions options, int readTimeoutMs, SocketDecorator decorator)
         implements BlockingSockets {
-    /** Makes sockets, and puts onto each what lies between it and the bytes of a connection. Thread-safe. */
-    public interface Wrapping {
-        /** Nothing: the bytes are the socket's. */
-        Wrapping PLAIN = new Wrapping() {};
-
-        /**
-         * Makes a socket: a plain one, unless overridden.
-         *
-         * @return a new socket, neither connected nor accepted yet.
-         */
-        default Socket newSocket() {
-            return new Socket();
-        }
-
-        /**
-         * Makes the stream of one connection: the socket's own, unless overridden. Does not block.
-         *
-         * @param tcp the socket's own stream, nothing read or written; the new stream owns it.
-         * @return the stream to use.
-         */
-        default BlockingStream wrap(final SocketStream tcp) {
-            return tcp;
-        }
-    }
 
     @Override
-    public Acceptor listen(final Address address) {
-        final HostPort wanted = SocketErrors.requireHostPort(transport, address);
-        final InetSocketAddress socketAddress = wanted.resolve();
+    public BlockingAcceptor listen(final Address address) {
+        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final InetSocketAddress socketAddress = hostPort.resolve();
         ServerSocket socket = null;
         try {
             socket = new WrappingServerSocket();
@@ -59,26 +34,26 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
             socket.bind(socketAddress, options.backlog());
         } catch (final IOException e) {
             closeAfter(e, socket);
-            throw SocketErrors.cannotListen(wanted, e);
+            throw SocketErrors.cannotListen(hostPort, e);
         }
         return new SocketAcceptor(socket, HostPort.of((InetSocketAddress) socket.getLocalSocketAddress()));
     }
 
     @Override
-    public BlockingStream open(final Address address, final boolean isWaitBounded) {
-        final HostPort wanted = SocketErrors.requireHostPort(transport, address);
-        final InetSocketAddress socketAddress = wanted.resolve();
-        final Socket socket = wrapping.newSocket();
+    public BlockingStream open(final Address address, final boolean hasReadTimeout) {
+        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final InetSocketAddress socketAddress = hostPort.resolve();
+        final Socket socket = decorator.newSocket();
         try {
             options.applyTo(socket::setOption, socket.supportedOptions());
-            if (isWaitBounded) {
+            if (hasReadTimeout) {
                 socket.setSoTimeout(readTimeoutMs);
             }
         } catch (final IOException e) {
             closeAfter(e, socket);
-            throw SocketErrors.failed("open a socket to " + wanted.text(), e);
+            throw SocketErrors.operationFailed("open a socket to " + hostPort.text(), e);
         }
-        return wrapping.wrap(new SocketStream(socket, wanted, socketAddress, options));
+        return decorator.wrap(new SocketStream(socket, hostPort, socketAddress, options));
     }
 
     private static void closeAfter(final IOException failure, final @Nullable Closeable socket) {
@@ -89,20 +64,20 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
         }
     }
 
-    /** Accepts sockets of the kind that is asked for. */
+    /** A server socket that accepts into sockets created by the decorator. */
     private final class WrappingServerSocket extends ServerSocket {
         WrappingServerSocket() throws IOException {}
 
         @Override
         public Socket accept() throws IOException {
-            final Socket peer = wrapping.newSocket();
+            final Socket peer = decorator.newSocket();
             implAccept(peer);
             return peer;
         }
     }
 
     /** A listening TCP socket. */
-    private final class SocketAcceptor implements Acceptor {
+    private final class SocketAcceptor implements BlockingAcceptor {
         private final ServerSocket socket;
         private final HostPort address;
 
@@ -126,7 +101,7 @@ public record InetSockets(String transport, SocketOptions options, int readTimeo
                 return null;
             }
             final HostPort remote = HostPort.of((InetSocketAddress) peer.getRemoteSocketAddress());
-            return wrapping.wrap(new SocketStream(peer, remote, null, options));
+            return decorator.wrap(new SocketStream(peer, remote, null, options));
         }
 
         @Override

@@ -14,16 +14,18 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A TCP socket with its two plain streams. */
+/** A blocking stream over a plain TCP socket. */
 public final class SocketStream implements BlockingStream {
-    private static final int LAST_READS_MS = 100;
+    private static final int HALF_CLOSE_READ_TIMEOUT_MS = 100;
 
     private final Socket socket;
     private final HostPort remote;
     private final @Nullable InetSocketAddress target;
     private final SocketOptions options;
-    private InputStream input = InputStream.nullInputStream(); // by the delivering thread, before it opens
-    private OutputStream output = OutputStream.nullOutputStream(); // by the delivering thread, before it opens
+    private InputStream input =
+            InputStream.nullInputStream(); // set by the delivering thread before the connection opens
+    private OutputStream output =
+            OutputStream.nullOutputStream(); // set by the delivering thread before the connection opens
 
     SocketStream(
             final Socket socket,
@@ -40,19 +42,19 @@ public final class SocketStream implements BlockingStream {
     public void connect() throws IOException {
         socket.connect(target, Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(options.connectTimeoutNs())));
         if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
-            // A connect to a free local port from that very port meets itself: nobody listens there.
-            throw new ConnectException("nobody listens at " + remote.text());
+            // TCP self-connect: the ephemeral port equals the target port, so there is no listener.
+            throw new ConnectException("no listener at " + remote.text());
         }
-        useStreams();
+        openStreams();
     }
 
     @Override
     public void accept() throws IOException {
         options.applyTo(socket::setOption, socket.supportedOptions());
-        useStreams();
+        openStreams();
     }
 
-    private void useStreams() throws IOException {
+    private void openStreams() throws IOException {
         input = socket.getInputStream();
         output = socket.getOutputStream();
     }
@@ -63,22 +65,18 @@ public final class SocketStream implements BlockingStream {
     }
 
     /**
-     * Reads once from a stream into the array of a buffer.
-     *
-     * @param stream where from.
-     * @param in takes what comes, and has room.
-     * @return as {@link BlockingStream#read} does.
-     * @throws IOException if the stream is broken.
+     * Reads once into an array-backed buffer that has free space. Returns the same values as
+     * {@link BlockingStream#read}.
      */
     public static int read(final InputStream stream, final ReceiveBuffer in) throws IOException {
         final int count;
         try {
-            count = stream.read(in.array(), in.end(), in.capacity() - in.end());
+            count = stream.read(in.array(), in.writerIndex(), in.capacity() - in.writerIndex());
         } catch (final SocketTimeoutException e) {
             return 0;
         }
         if (count > 0) {
-            in.filled(count);
+            in.advanceWriterIndex(count);
         }
         return count;
     }
@@ -88,31 +86,25 @@ public final class SocketStream implements BlockingStream {
         write(output, out);
     }
 
-    /**
-     * Writes all that waits in the array of a writer.
-     *
-     * @param stream where to.
-     * @param out holds it, and is not changed.
-     * @throws IOException if the stream is broken.
-     */
+    /** Writes all pending bytes of an array-backed writer, without changing the writer. */
     public static void write(final OutputStream stream, final FrameWriter out) throws IOException {
         stream.write(out.unwritten().array(), out.unwrittenOffset(), out.unwrittenBytes());
     }
 
     @Override
     public void shutdownOutput() throws IOException {
-        boundReads();
+        ensureReadTimeout();
         socket.shutdownOutput();
     }
 
     /**
-     * Gives the reads of a socket that wait without end a time-out, because a peer may never answer a half-close.
+     * Sets a read timeout if there is none, because a peer may never respond to a half-close.
      *
      * @throws IOException if the socket is closed.
      */
-    public void boundReads() throws IOException {
+    public void ensureReadTimeout() throws IOException {
         if (socket.getSoTimeout() == 0) {
-            socket.setSoTimeout(LAST_READS_MS);
+            socket.setSoTimeout(HALF_CLOSE_READ_TIMEOUT_MS);
         }
     }
 
@@ -121,16 +113,12 @@ public final class SocketStream implements BlockingStream {
         try (socket) {
             socket.shutdownOutput();
         } catch (final IOException e) {
-            // Not connected yet, or the peer has gone: there is nobody to tell, and the socket is closed all the same.
+            // Not connected, or the peer is gone. The socket is closed anyway.
             return;
         }
     }
 
-    /**
-     * The socket, for what is to be put onto it.
-     *
-     * @return the socket, which this stream owns.
-     */
+    /** Returns the underlying socket for layering. This stream still owns it. */
     public Socket socket() {
         return socket;
     }

@@ -1,10 +1,6 @@
 package io.fizeau.transports.blocking;
 
-import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.DrivingChoice;
-import io.fizeau.core.settings.Idle;
 import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
@@ -14,63 +10,50 @@ import java.lang.invoke.MethodType;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What kind of threads a node runs, one for each connection that it drives itself. */
+/** The kind of thread that runs each internally driven connection. */
 public enum ThreadKind {
-    /** The system's, made by the node's context. */
+    /** Platform threads, created by the node's context. */
     PLATFORM,
     /**
-     * The JVM's own, many on a few of the system's. The context has no part in making them: it cannot count or pin them, only the
-     * whole process can be pinned.
+     * Virtual threads. They are not created by the node's context, so it cannot count them or set their CPU affinity;
+     * only the whole process can be pinned.
      */
     VIRTUAL;
 
-    /** The option of the transports that let one choose. */
+    /** The option that selects the kind. */
     public static final Option<ThreadKind> THREADS = Option.choice(
-            "threads",
-            ThreadKind.class,
-            PLATFORM,
-            "what the transport's own threads are: the system's, or virtual ones where the JDK has them (21 or later)");
+            "threads", ThreadKind.class, PLATFORM, "kind of internal threads: platform, or virtual (JDK 21 or later)");
 
-    private static final AtomicLong COUNT = new AtomicLong();
+    private static final AtomicLong THREAD_COUNTER = new AtomicLong();
 
-    /**
-     * Whether this JVM has them.
-     *
-     * @return that it has, or why not and what would change it.
-     */
+    /** Returns whether this JVM supports this kind and, if not, the reason and remedy. */
     public Availability availability() {
-        return this == PLATFORM ? Availability.yes() : VirtualThreads.availability();
+        return this == PLATFORM ? Availability.available() : VirtualThreads.availability();
     }
 
     /**
      * Starts a thread.
      *
-     * @param work what it does.
-     * @param context of the node whose thread it is.
-     * @return the thread, running.
-     * @throws OutOfMemoryError if the system has no more.
+     * @throws OutOfMemoryError if the OS cannot create one.
      */
-    Thread start(final Runnable work, final NodeContext context) {
+    Thread start(final Runnable task, final NodeContext context) {
         if (this == PLATFORM) {
             final Thread thread =
-                    context.threads(ThreadRole.worker("blocking-io")).newThread(work);
+                    context.threads(ThreadRole.worker("blocking-io")).newThread(task);
             thread.start();
             return thread;
         }
-        final String name = "fizeau-" + context.name() + "-virtual-" + COUNT.getAndIncrement();
+        final String name = "fizeau-" + context.name() + "-virtual-" + THREAD_COUNTER.getAndIncrement();
         return VirtualThreads.start(() -> {
             Thread.currentThread().setName(name);
-            work.run();
+            task.run();
         });
     }
 
-    /**
-     * Virtual threads, from code that is compiled for a release without them: the one method that is needed is looked up once, by its
-     * name.
-     */
+    /** Access to virtual threads through a method handle, because this code is compiled for an older release. */
     private static final class VirtualThreads {
-        /** From here on they are no preview any more, which would have the method throw. */
-        private static final int FIRST_RELEASE = 21;
+        /** The first release in which virtual threads are final. The preview method would throw. */
+        private static final int MIN_JDK = 21;
 
         private static final @Nullable MethodHandle START = find();
 
@@ -78,17 +61,17 @@ public enum ThreadKind {
 
         static Availability availability() {
             return START != null
-                    ? Availability.yes()
-                    : Availability.no("virtual threads need JDK " + FIRST_RELEASE + " or later, and this is "
+                    ? Availability.available()
+                    : Availability.unavailable("virtual threads need JDK " + MIN_JDK + " or later, and this is "
                             + Runtime.version().feature() + ": run it on a later one, or with threads=platform");
         }
 
-        static Thread start(final Runnable work) {
+        static Thread start(final Runnable task) {
             if (START == null) {
                 throw new IllegalStateException(availability().reason());
             }
             try {
-                return (Thread) START.invokeExact(work);
+                return (Thread) START.invokeExact(task);
             } catch (final RuntimeException | Error e) {
                 throw e;
             } catch (final Throwable e) {
@@ -97,7 +80,7 @@ public enum ThreadKind {
         }
 
         private static @Nullable MethodHandle find() {
-            if (Runtime.version().feature() < FIRST_RELEASE) {
+            if (Runtime.version().feature() < MIN_JDK) {
                 return null;
             }
             try {
@@ -109,28 +92,6 @@ public enum ThreadKind {
             } catch (final ReflectiveOperationException e) {
                 throw new ExceptionInInitializerError(e);
             }
-        }
-    }
-
-    /**
-     * Whose threads drive a node of this family, and what they are.
-     *
-     * @param kind of the node's own.
-     * @param choice whose threads drive, as asked for.
-     * @param idle how one of the node's own waits while a handler answers RETRY.
-     */
-    public record BlockingThreads(ThreadKind kind, DrivingChoice choice, Idle idle) {
-        /**
-         * Reads them.
-         *
-         * @param settings values for {@link ThreadKind#THREADS} and the common options.
-         * @return what was chosen.
-         */
-        public static BlockingThreads of(final Settings settings) {
-            return new BlockingThreads(
-                    settings.get(ThreadKind.THREADS),
-                    settings.get(CommonOptions.DRIVING),
-                    settings.get(CommonOptions.IDLE));
         }
     }
 }

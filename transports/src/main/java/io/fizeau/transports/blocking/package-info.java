@@ -1,4 +1,4 @@
-/** Transports over stream sockets that block: a thread for each connection, whatever the sockets are. */
+/** Transports over blocking stream sockets, with one thread per connection. */
 @NullMarked
 package io.fizeau.transports.blocking;
 

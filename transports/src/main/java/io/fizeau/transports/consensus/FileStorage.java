@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log of one node. {@link #flush()} blocks until fsync returns. A snapshot compacts the log into a new file, which atomically
+ * The write-ahead log of one node. {@link #fsync()} blocks until fsync returns. A snapshot compacts the log into a new file, which atomically
  * replaces the old one. Not thread-safe.
  *
  * <p>Methods throw {@link TransportException} on I/O errors and corruption. After that, every write fails and the node must leave its cluster.
@@ -37,11 +37,11 @@ public final class FileStorage implements LogStorage {
     private final long clusterId;
     private final int node;
     private LogFile log;
-    private long written;
-    private long flushed;
-    private long sinceSnapshot;
+    private long writePosition;
+    private long durablePosition;
+    private long bytesSinceSnapshot;
     private long ballot;
-    private int vote = ReplicatedLog.NONE;
+    private int votedFor = ReplicatedLog.NONE;
     private @Nullable TransportException failure;
 
     private FileStorage(final @Nullable Path file, final long clusterId, final int node, final boolean isNew) {
@@ -138,27 +138,27 @@ public final class FileStorage implements LogStorage {
     }
 
     @Override
-    public void promise(final long newBallot, final int newVote) {
+    public void writePromise(final long newBallot, final int newVote) {
         ballot = newBallot;
-        vote = newVote;
+        votedFor = newVote;
         append(PROMISE, newVote, newBallot, EMPTY, 0);
     }
 
     @Override
-    public void entry(final long index, final long entryBallot, final DirectBuffer content, final int length) {
+    public void writeEntry(final long index, final long entryBallot, final DirectBuffer content, final int length) {
         append(ENTRY, index, entryBallot, content, length);
     }
 
     @Override
-    public void committed(final long index) {
+    public void writeCommitIndex(final long index) {
         append(COMMITTED, index, 0, EMPTY, 0);
     }
 
-    /** Begins a new file. The old one stays until the new one is complete. */
+    /** Compacts the log into a new file. The old file stays until the new one is complete. */
     @Override
-    public void snapshot(
+    public void writeSnapshot(
             final long index, final long entryBallot, final long last, final DirectBuffer state, final int length) {
-        flush();
+        fsync();
         final Path next = file == null ? null : compactionFile(file, clusterId);
         try (LogFile old = log) {
             if (next != null) {
@@ -166,7 +166,7 @@ public final class FileStorage implements LogStorage {
             }
             log = openFile(next, true);
             log.append(SNAPSHOT, index, entryBallot, state, length);
-            log.append(PROMISE, vote, ballot, EMPTY, 0);
+            log.append(PROMISE, votedFor, ballot, EMPTY, 0);
             old.forEach((type, recordIndex, recordBallot, content) -> {
                 if (type == ENTRY && recordIndex > index && recordIndex <= last) {
                     log.append(ENTRY, recordIndex, recordBallot, content, content.capacity());
@@ -179,33 +179,33 @@ public final class FileStorage implements LogStorage {
                 Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
                 fsyncParent(file);
             }
-            sinceSnapshot = 0;
+            bytesSinceSnapshot = 0;
         } catch (final IOException e) {
             throw fail(e);
         }
     }
 
     @Override
-    public boolean wantsSnapshot() {
-        return sinceSnapshot > COMPACTION_BYTES;
+    public boolean needsCompaction() {
+        return bytesSinceSnapshot > COMPACTION_BYTES;
     }
 
     private void append(
-            final int type, final long index, final long ofBallot, final DirectBuffer content, final int length) {
+            final int type, final long index, final long recordBallot, final DirectBuffer content, final int length) {
         throwIfFailed();
         try {
-            log.append(type, index, ofBallot, content, length);
+            log.append(type, index, recordBallot, content, length);
         } catch (final IOException e) {
             throw fail(e);
         }
-        written++;
-        sinceSnapshot += LogFile.RECORD_HEADER_BYTES + length;
+        writePosition++;
+        bytesSinceSnapshot += LogFile.RECORD_HEADER_BYTES + length;
     }
 
     @Override
-    public void flush() {
+    public void fsync() {
         throwIfFailed();
-        if (flushed == written) {
+        if (durablePosition == writePosition) {
             return;
         }
         try {
@@ -213,33 +213,33 @@ public final class FileStorage implements LogStorage {
         } catch (final IOException e) {
             throw fail(e);
         }
-        flushed = written;
+        durablePosition = writePosition;
     }
 
     @Override
-    public long written() {
-        return written;
+    public long writePosition() {
+        return writePosition;
     }
 
     @Override
-    public long flushed() {
-        return flushed;
+    public long durablePosition() {
+        return durablePosition;
     }
 
     @Override
-    public void recover(final LogStorage to) {
+    public void recover(final LogStorage visitor) {
         try {
-            sinceSnapshot = log.forEach((type, index, ofBallot, content) -> {
+            bytesSinceSnapshot = log.forEach((type, index, recordBallot, content) -> {
                 switch (type) {
                     case PROMISE -> {
-                        ballot = ofBallot;
-                        vote = (int) index;
-                        to.promise(ofBallot, vote);
+                        ballot = recordBallot;
+                        votedFor = (int) index;
+                        visitor.writePromise(recordBallot, votedFor);
                     }
-                    case ENTRY -> to.entry(index, ofBallot, content, content.capacity());
-                    case COMMITTED -> to.committed(index);
-                    // What was noted beyond the log has not been copied.
-                    default -> to.snapshot(index, ofBallot, Long.MAX_VALUE, content, content.capacity());
+                    case ENTRY -> visitor.writeEntry(index, recordBallot, content, content.capacity());
+                    case COMMITTED -> visitor.writeCommitIndex(index);
+                    // Compaction has already dropped the entries beyond the end of the log.
+                    default -> visitor.writeSnapshot(index, recordBallot, Long.MAX_VALUE, content, content.capacity());
                 }
             });
         } catch (final IOException e) {

@@ -24,12 +24,12 @@ final class LogFile implements Closeable {
     static final int RECORD_HEADER_BYTES = 32;
 
     private static final long MAGIC = 0x465a_4541_554c_4f47L; // FZEAULOG
-    private static final int FILE_HEADER_CRC = FILE_HEADER_BYTES - Integer.BYTES;
-    private static final int CONTENT_CRC = 4;
-    private static final int INDEX = 8;
-    private static final int BALLOT = 16;
-    private static final int TYPE = 24;
-    private static final int HEADER_CRC = 28;
+    private static final int FILE_HEADER_CRC_OFFSET = FILE_HEADER_BYTES - Integer.BYTES;
+    private static final int CONTENT_CRC_OFFSET = 4;
+    private static final int INDEX_OFFSET = 8;
+    private static final int BALLOT_OFFSET = 16;
+    private static final int TYPE_OFFSET = 24;
+    private static final int HEADER_CRC_OFFSET = 28;
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final FileChannel channel;
@@ -58,7 +58,7 @@ final class LogFile implements Closeable {
     void writeHeader() throws IOException {
         fileHeader.clear().putLong(MAGIC).putLong(clusterId).putInt(node);
         fileHeader.putLong(salt).putLong(durableBytes);
-        write(fileHeader.putInt(checksum(fileHeader, 0, FILE_HEADER_CRC)).flip(), 0);
+        write(fileHeader.putInt(checksum(fileHeader, 0, FILE_HEADER_CRC_OFFSET)).flip(), 0);
     }
 
     /** Reads the header, and throws if it is corrupt or belongs to another node. */
@@ -66,7 +66,7 @@ final class LogFile implements Closeable {
         final ByteBuffer header = read(0, FILE_HEADER_BYTES);
         if (header.remaining() < FILE_HEADER_BYTES
                 || header.getLong() != MAGIC
-                || header.getInt(FILE_HEADER_CRC) != checksum(header, 0, FILE_HEADER_CRC)) {
+                || header.getInt(FILE_HEADER_CRC_OFFSET) != checksum(header, 0, FILE_HEADER_CRC_OFFSET)) {
             throw new IOException("its header is corrupt, or it is not a log");
         }
         final long foundClusterId = header.getLong();
@@ -96,15 +96,15 @@ final class LogFile implements Closeable {
                 view.wrap(buffer);
             }
         }
-        final int at = buffer.position();
-        view.putBytes(at + RECORD_HEADER_BYTES, content, 0, length);
-        view.putInt(at, length);
-        view.putInt(at + CONTENT_CRC, checksum(buffer, at + RECORD_HEADER_BYTES, length));
-        view.putLong(at + INDEX, index);
-        view.putLong(at + BALLOT, ballot);
-        view.putInt(at + TYPE, type);
-        view.putInt(at + HEADER_CRC, headerChecksum(buffer, at, writtenBytes + at));
-        buffer.position(at + bytes);
+        final int start = buffer.position();
+        view.putBytes(start + RECORD_HEADER_BYTES, content, 0, length);
+        view.putInt(start, length);
+        view.putInt(start + CONTENT_CRC_OFFSET, checksum(buffer, start + RECORD_HEADER_BYTES, length));
+        view.putLong(start + INDEX_OFFSET, index);
+        view.putLong(start + BALLOT_OFFSET, ballot);
+        view.putInt(start + TYPE_OFFSET, type);
+        view.putInt(start + HEADER_CRC_OFFSET, headerChecksum(buffer, start, writtenBytes + start));
+        buffer.position(start + bytes);
     }
 
     /** Blocks until all records are durable. The header is written afterwards, so that it never covers a torn record. */
@@ -124,15 +124,20 @@ final class LogFile implements Closeable {
             final UnsafeBuffer fields = new UnsafeBuffer(header);
             final int length = fields.getInt(0);
             final long end = offset + RECORD_HEADER_BYTES + length;
-            if (fields.getInt(HEADER_CRC) != headerChecksum(header, 0, offset) || length < 0 || end > fileBytes) {
+            if (fields.getInt(HEADER_CRC_OFFSET) != headerChecksum(header, 0, offset)
+                    || length < 0
+                    || end > fileBytes) {
                 break;
             }
             final ByteBuffer content = read(offset + RECORD_HEADER_BYTES, length);
-            if (fields.getInt(CONTENT_CRC) != checksum(content, 0, length)) {
+            if (fields.getInt(CONTENT_CRC_OFFSET) != checksum(content, 0, length)) {
                 break;
             }
             handler.onRecord(
-                    fields.getInt(TYPE), fields.getLong(INDEX), fields.getLong(BALLOT), new UnsafeBuffer(content));
+                    fields.getInt(TYPE_OFFSET),
+                    fields.getLong(INDEX_OFFSET),
+                    fields.getLong(BALLOT_OFFSET),
+                    new UnsafeBuffer(content));
             offset = end;
         }
         if (offset < durableBytes) {
@@ -143,15 +148,15 @@ final class LogFile implements Closeable {
     }
 
     /** Includes the salt and the offset, so that a valid record from another file or position is rejected. */
-    private int headerChecksum(final ByteBuffer bytes, final int at, final long fileOffset) {
-        return checksum(bytes, at, HEADER_CRC) ^ (int) SplitMix64.mix(salt + fileOffset);
+    private int headerChecksum(final ByteBuffer bytes, final int start, final long fileOffset) {
+        return checksum(bytes, start, HEADER_CRC_OFFSET) ^ (int) SplitMix64.mix(salt + fileOffset);
     }
 
-    private int checksum(final ByteBuffer bytes, final int at, final int length) {
+    private int checksum(final ByteBuffer bytes, final int start, final int length) {
         final int position = bytes.position();
         final int limit = bytes.limit();
         crc.reset();
-        crc.update(bytes.limit(at + length).position(at));
+        crc.update(bytes.limit(start + length).position(start));
         bytes.limit(limit).position(position);
         return (int) crc.getValue();
     }

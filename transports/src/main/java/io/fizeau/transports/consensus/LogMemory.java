@@ -1,7 +1,6 @@
 package io.fizeau.transports.consensus;
 
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
 import java.util.Arrays;
 import org.agrona.BitUtil;
 
@@ -14,27 +13,27 @@ sealed interface LogMemory {
      * Reserves the log entries for a command.
      *
      * @param nodes the number of nodes in this process.
-     * @throws MemoryBudget.ExceededException if the command must be rejected.
+     * @throws io.fizeau.core.memory.MemoryBudgetExceededException if the command must be rejected.
      */
     void reserve(int commandBytes, int nodes);
 
     /** Releases the reservation. Idempotent. */
     void close();
 
-    /** The reservation for {@link Entries}, whose slots can all grow to the longest entry and never shrink. */
-    final class Ring implements LogMemory {
+    /** The reservation for {@link LogEntryRing}, whose slots can all grow to the longest entry and never shrink. */
+    final class RingLogMemory implements LogMemory {
         private final MemoryAccount memory = new MemoryAccount();
         private final long slots;
         private int slotBytes; // the reserving thread
 
-        Ring(final int slots) {
+        RingLogMemory(final int slots) {
             this.slots = slots;
         }
 
         @Override
         public void reserve(final int commandBytes, final int nodes) {
-            if (Entries.COMMAND + commandBytes > slotBytes) {
-                final int grownBytes = BitUtil.findNextPositivePowerOfTwo(Entries.COMMAND + commandBytes);
+            if (LogEntryRing.COMMAND_OFFSET + commandBytes > slotBytes) {
+                final int grownBytes = BitUtil.findNextPositivePowerOfTwo(LogEntryRing.COMMAND_OFFSET + commandBytes);
                 memory.reserve(nodes * slots * (grownBytes - slotBytes), 0);
                 slotBytes = grownBytes;
             }
@@ -46,9 +45,9 @@ sealed interface LogMemory {
         }
     }
 
-    /** The reservation for MicroRaft, which retains a snapshot interval of entries and a tenth of the previous one. */
-    final class Compacted implements LogMemory {
-        private static final int SEGMENT_COMMANDS = MicroRaft.COMMITS_BEFORE_SNAPSHOT / 10;
+    /** The reservation for MicroRaftReplica, which retains a snapshot interval of entries and a tenth of the previous one. */
+    final class CompactedLogMemory implements LogMemory {
+        private static final int SEGMENT_COMMANDS = MicroRaftReplica.COMMITS_BEFORE_SNAPSHOT / 10;
         private static final int SEGMENTS = 12;
         /** Short commands always pass: only further commits lead to the snapshot that frees memory. */
         private static final int UNCOUNTED_COMMAND_BYTES = 128;
@@ -58,7 +57,7 @@ sealed interface LogMemory {
         private int commands;
         private boolean isClosed; // guarded by this
 
-        Compacted() {
+        CompactedLogMemory() {
             Arrays.setAll(segments, i -> new MemoryAccount());
         }
 

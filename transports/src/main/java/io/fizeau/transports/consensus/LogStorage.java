@@ -3,77 +3,67 @@ package io.fizeau.transports.consensus;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps what a member must not forget. A member answers a message only after everything that it noted before is flushed.
- * Used by the member's thread.
+ * The persistent state of a cluster node. A node responds to a message only after all earlier writes are durable. Not
+ * thread-safe.
  */
 public interface LogStorage extends AutoCloseable {
     /**
-     * Keeps nothing, so that a benchmark measures the transport. A member that ends may not come back to its group: it no longer knows what it
-     * has promised.
+     * Persists nothing, so that a benchmark measures only the transport. A node that stops must not rejoin its cluster,
+     * because it has lost its votes.
      */
     LogStorage MEMORY = new LogStorage() {};
 
     /**
-     * Notes a promise.
+     * Writes the current ballot and vote.
      *
-     * @param ballot no lower one will be accepted.
-     * @param vote the member that was voted for in this ballot, or -1.
+     * @param ballot the ballot below which the node accepts nothing.
+     * @param votedFor the node voted for in this ballot, or -1.
      */
-    default void promise(final long ballot, final int vote) {}
+    default void writePromise(final long ballot, final int votedFor) {}
 
     /**
-     * Notes an entry. It replaces an earlier one with the same index.
+     * Writes an entry, replacing an earlier one with the same index.
      *
-     * @param index from 1.
-     * @param ballot in which it was proposed.
-     * @param content valid during the call.
-     * @param length its bytes.
+     * @param index the entry's index, from 1.
+     * @param ballot the ballot in which it was proposed.
+     * @param content valid only during the call.
      */
-    default void entry(final long index, final long ballot, final DirectBuffer content, final int length) {}
+    default void writeEntry(final long index, final long ballot, final DirectBuffer content, final int length) {}
+
+    /** Writes the index of the last committed entry. */
+    default void writeCommitIndex(final long index) {}
 
     /**
-     * Notes that entries are committed.
+     * Writes a snapshot and discards the entries that it covers.
      *
-     * @param index of the last one.
+     * @param index the last included index.
+     * @param ballot the ballot of that entry.
+     * @param lastIndex the last index of the log. Stored entries beyond it are stale.
+     * @param state valid only during the call.
      */
-    default void committed(final long index) {}
+    default void writeSnapshot(
+            final long index, final long ballot, final long lastIndex, final DirectBuffer state, final int length) {}
 
-    /**
-     * Notes the state after an entry, and forgets this entry and all before it.
-     *
-     * @param index of the entry.
-     * @param ballot in which it was proposed.
-     * @param last the last entry of the log. What was noted beyond it was replaced.
-     * @param state valid during the call.
-     * @param length its bytes.
-     */
-    default void snapshot(
-            final long index, final long ballot, final long last, final DirectBuffer state, final int length) {}
-
-    /** {@return whether it is time for a snapshot, because much of what is kept is old} */
-    default boolean wantsSnapshot() {
+    /** Returns whether the log has grown enough to be compacted by a snapshot. */
+    default boolean needsCompaction() {
         return false;
     }
 
-    /** Begins to bring everything noted to the disk. May block until it is there. */
-    default void flush() {}
+    /** Starts to make all writes durable. May block until they are. */
+    default void fsync() {}
 
-    /** {@return how much was noted so far} Grows with each note. */
-    default long written() {
+    /** Returns the write position, which increases with each record. */
+    default long writePosition() {
         return 0;
     }
 
-    /** {@return how much of it would survive a crash now} */
-    default long flushed() {
+    /** Returns the position up to which writes would survive a crash. */
+    default long durablePosition() {
         return 0;
     }
 
-    /**
-     * Tells everything that was kept, in the order in which it was noted. To be called before anything new is noted.
-     *
-     * @param to gets the notes.
-     */
-    default void recover(final LogStorage to) {}
+    /** Replays all stored records to the visitor in write order. Call it before the first write. */
+    default void recover(final LogStorage visitor) {}
 
     @Override
     default void close() {}

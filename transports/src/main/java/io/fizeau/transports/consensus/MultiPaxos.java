@@ -1,115 +1,115 @@
 package io.fizeau.transports.consensus;
 
 /**
- * The election of Multi-Paxos: any member may run, in ballots of its own. Its voters report what they have accepted. The new leader proposes,
- * for each index, what was accepted in the highest ballot, or a no-op. Each entry is decided for itself, also if an earlier one is missing
- * (Lamport, <em>Paxos Made Simple</em>, 2001; van Renesse and Altinbuken, <em>Paxos Made Moderately Complex</em>, 2015).
+ * Multi-Paxos leader election (Lamport, <em>Paxos Made Simple</em>, 2001; van Renesse and Altinbuken, <em>Paxos Made
+ * Moderately Complex</em>, 2015). Any node may become leader, and each has its own set of ballots. In phase 1, voters
+ * report their accepted entries. For each index, the new leader proposes the value with the highest ballot, or a no-op.
+ * Each entry is decided independently, even after a gap.
  */
 public final class MultiPaxos extends ReplicatedLog {
     /**
-     * Starts a member, which reads what its storage has kept.
+     * Starts a node and recovers its state from storage.
      *
-     * @param member what it is made of.
-     * @param nowNs the time, of the clock that {@link #onTick} gets.
+     * @param nowNs the time on the clock passed to {@link #onTick}.
      * @throws io.fizeau.core.error.TransportException if the storage cannot be read.
      */
-    public MultiPaxos(final Member member, final long nowNs) {
-        super(member, nowNs);
+    public MultiPaxos(final ClusterNode node, final long nowNs) {
+        super(node, nowNs);
     }
 
     @Override
-    boolean asksBeforeItRuns() {
+    boolean usesPreVote() {
         return false;
     }
 
     @Override
-    boolean isEachEntryForItself() {
+    boolean decidesEntriesIndependently() {
         return true;
     }
 
-    /** No other member has the same ones. */
+    /** Returns the next ballot that is congruent to this node's ID, so that no two nodes share a ballot. */
     @Override
-    long ballotAbove(final long other) {
-        final int members = settings.members();
-        return other + 1 + Math.floorMod(self - other - 1, (long) members);
+    long nextBallotAbove(final long other) {
+        final int nodeCount = settings.nodeCount();
+        return other + 1 + Math.floorMod(self - other - 1, (long) nodeCount);
     }
 
     @Override
-    boolean isFit(final long candidatesLast, final long ballotOfLast) {
+    boolean isCandidateEligible(final long candidateLastIndex, final long candidateLastBallot) {
         return true;
     }
 
     @Override
-    void report(final long first) {
-        if (first <= last && first <= commit && !entries.has(first)) {
-            out.flag(Packet.BEHIND);
+    void appendAcceptedEntries(final long first) {
+        if (first <= lastIndex && first <= commitIndex && !entries.contains(first)) {
+            out.setFlag(ConsensusPacket.CANDIDATE_BEHIND);
             return;
         }
-        for (long index = first; index <= last && out.hasRoomFor(lengthOf(index)); index++) {
+        for (long index = first; index <= lastIndex && out.hasRoomFor(lengthOf(index)); index++) {
             out.addEntry(entries.ballot(index), entries.content(index), lengthOf(index));
         }
     }
 
     private int lengthOf(final long index) {
-        return entries.has(index) ? entries.length(index) : 0;
+        return entries.contains(index) ? entries.length(index) : 0;
     }
 
     @Override
-    boolean learn(final int voter) {
+    boolean mergeAcceptedEntries(final int voter) {
         long index = received.first();
-        if (received.has(Packet.BEHIND) || received.last() > commit + entries.capacity()) {
-            giveUp();
+        if (received.hasFlag(ConsensusPacket.CANDIDATE_BEHIND) || received.last() > commitIndex + entries.capacity()) {
+            abandonElection();
             return false;
         }
-        for (int at = Packet.BODY; received.hasEntry(at); index++) {
-            final int length = received.entryBytes(at);
-            if (index > commit && received.entryBallot(at) > entries.ballot(index)) {
+        for (int position = ConsensusPacket.HEADER_BYTES; received.hasEntry(position); index++) {
+            final int length = received.entryBytes(position);
+            if (index > commitIndex && received.entryBallot(position) > entries.ballot(index)) {
                 entries.put(
                         index,
-                        received.entryBallot(at),
-                        received.entryBallot(at),
+                        received.entryBallot(position),
+                        received.entryBallot(position),
                         received.bytes,
-                        at + Packet.ENTRY_HEADER,
+                        position + ConsensusPacket.ENTRY_HEADER_BYTES,
                         length);
-                last = Math.max(last, index);
-                keep(index);
+                lastIndex = Math.max(lastIndex, index);
+                persistEntry(index);
             }
-            at += Packet.ENTRY_HEADER + length;
+            position += ConsensusPacket.ENTRY_HEADER_BYTES + length;
         }
         if (index <= received.last()) {
-            askForMore(voter, index);
+            requestMoreEntries(voter, index);
             return false;
         }
         return true;
     }
 
     @Override
-    void prepare() {
-        for (long index = commit + 1; index <= last; index++) {
-            if (entries.has(index)) {
-                entries.stamp(index, ballot);
+    void onElected() {
+        for (long index = commitIndex + 1; index <= lastIndex; index++) {
+            if (entries.contains(index)) {
+                entries.setBallot(index, ballot);
             } else {
                 entries.put(index, ballot, ballot, out.bytes, 0, 0);
             }
-            keep(index);
+            persistEntry(index);
         }
     }
 
     @Override
-    boolean accept(final long index, final long entryBallot, final int at, final int length) {
-        if (entries.heardIn(index) != ballot) {
-            entries.put(index, ballot, ballot, received.bytes, at, length);
-            last = Math.max(last, index);
-            keep(index);
+    boolean accept(final long index, final long entryBallot, final int position, final int length) {
+        if (entries.receivedBallot(index) != ballot) {
+            entries.put(index, ballot, ballot, received.bytes, position, length);
+            lastIndex = Math.max(lastIndex, index);
+            persistEntry(index);
         }
-        advance();
+        advanceMatchIndex();
         return true;
     }
 
     @Override
-    long committable() {
-        long committed = commit;
-        while (committed < last && holders(committed + 1) >= settings.commitQuorum()) {
+    long computeCommitIndex() {
+        long committed = commitIndex;
+        while (committed < lastIndex && replicaCount(committed + 1) >= settings.commitQuorum()) {
             committed++;
         }
         return committed;

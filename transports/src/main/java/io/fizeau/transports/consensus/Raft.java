@@ -3,90 +3,99 @@ package io.fizeau.transports.consensus;
 import io.fizeau.core.error.TransportException;
 
 /**
- * Raft's election: only a member whose log is as complete as those of its voters may lead, and entries keep the ballot in which they were
- * proposed. Two candidates may run in one ballot, so each member has one vote (Ongaro and Ousterhout, <em>In Search of an Understandable
- * Consensus Algorithm</em>, USENIX ATC 2014; the question before an election is from Ongaro's dissertation, section 9.6).
+ * Raft leader election (Ongaro and Ousterhout, <em>In Search of an Understandable Consensus Algorithm</em>, USENIX ATC
+ * 2014), with pre-vote (Ongaro's dissertation, section 9.6). Only a node whose log is at least as up to date as those
+ * of its voters can become leader, and entries keep the ballot (term) in which they were proposed. Two candidates may
+ * share a ballot, so each node has one vote per ballot.
  */
 public final class Raft extends ReplicatedLog {
     /**
-     * Starts a member, which reads what its storage has kept.
+     * Starts a node and recovers its state from storage.
      *
-     * @param member what it is made of.
-     * @param nowNs the time, of the clock that {@link #onTick} gets.
-     * @throws TransportException if two candidates could both be elected in a ballot, or if the storage cannot be read.
+     * @param nowNs the time on the clock passed to {@link #onTick}.
+     * @throws TransportException if the election quorum is not a majority, or if the storage cannot be read.
      */
-    public Raft(final Member member, final long nowNs) {
-        super(member, nowNs);
-        if (2 * settings.electionQuorum() <= settings.members()) {
-            throw TransportException.badRequest("an election quorum of " + settings.electionQuorum() + " of "
-                    + settings.members() + " members is too small for Raft: two members could lead in the same ballot");
+    public Raft(final ClusterNode node, final long nowNs) {
+        super(node, nowNs);
+        if (2 * settings.electionQuorum() <= settings.nodeCount()) {
+            throw TransportException.badRequest(
+                    "an election quorum of " + settings.electionQuorum() + " of " + settings.nodeCount()
+                            + " nodes is too small for Raft: two leaders could be elected in the same term");
         }
     }
 
     @Override
-    boolean asksBeforeItRuns() {
+    boolean usesPreVote() {
         return true;
     }
 
     @Override
-    boolean isEachEntryForItself() {
+    boolean decidesEntriesIndependently() {
         return false;
     }
 
     @Override
-    long ballotAbove(final long other) {
+    long nextBallotAbove(final long other) {
         return other + 1;
     }
 
     @Override
-    boolean isFit(final long candidatesLast, final long ballotOfLast) {
-        final long own = entries.ballot(last);
-        return ballotOfLast > own || (ballotOfLast == own && candidatesLast >= last);
+    boolean isCandidateEligible(final long candidateLastIndex, final long candidateLastBallot) {
+        final long lastBallot = entries.ballot(lastIndex);
+        return candidateLastBallot > lastBallot
+                || (candidateLastBallot == lastBallot && candidateLastIndex >= lastIndex);
     }
 
     @Override
-    void report(final long first) {
-        // The candidate's log is complete.
+    void appendAcceptedEntries(final long first) {
+        // The candidate already has all committed entries.
     }
 
     @Override
-    boolean learn(final int voter) {
+    boolean mergeAcceptedEntries(final int voter) {
         return true;
     }
 
-    /** Entries of earlier ballots are committed by the first one of this ballot, so there must be one at once (section 5.4.2). */
+    /**
+     * Appends a no-op, because entries of earlier terms commit only with an entry of the current term (section 5.4.2).
+     */
     @Override
-    void prepare() {
-        last++;
-        entries.put(last, ballot, ballot, out.bytes, 0, 0);
-        keep(last);
+    void onElected() {
+        lastIndex++;
+        entries.put(lastIndex, ballot, ballot, out.bytes, 0, 0);
+        persistEntry(lastIndex);
     }
 
     @Override
-    boolean accept(final long index, final long entryBallot, final int at, final int length) {
-        if (index == matched + 1) {
-            if (index > last || entries.ballot(index) != entryBallot) {
-                entries.put(index, entryBallot, ballot, received.bytes, at, length);
-                last = index; // what follows is not the leader's
-                keep(index);
+    boolean accept(final long index, final long entryBallot, final int position, final int length) {
+        if (index == matchIndex + 1) {
+            if (index > lastIndex || entries.ballot(index) != entryBallot) {
+                entries.put(index, entryBallot, ballot, received.bytes, position, length);
+                lastIndex = index; // truncate the conflicting suffix
+                persistEntry(index);
             }
-            matched = index;
-            advance();
+            matchIndex = index;
+            advanceMatchIndex();
             return true;
         }
-        if (index > last) {
-            // It came early, and is no part of the log before the gap is filled.
-            entries.put(index, entryBallot, ballot, received.bytes, at, length);
+        if (index > lastIndex) {
+            // Buffer it: it becomes part of the log when the gap is filled.
+            entries.put(index, entryBallot, ballot, received.bytes, position, length);
             return true;
         }
         return false;
     }
 
-    /** An entry of an earlier ballot may still be replaced, even if a quorum holds it (figure 8). */
+    /**
+     * Commits by counting replicas only for the current term. An older entry may be overwritten even if a quorum has it
+     * (figure 8).
+     */
     @Override
-    long committable() {
-        long committed = commit;
-        for (long index = commit + 1; index <= last && holders(index) >= settings.commitQuorum(); index++) {
+    long computeCommitIndex() {
+        long committed = commitIndex;
+        for (long index = commitIndex + 1;
+                index <= lastIndex && replicaCount(index) >= settings.commitQuorum();
+                index++) {
             if (entries.ballot(index) == ballot) {
                 committed = index;
             }

@@ -2,66 +2,50 @@ package io.fizeau.transports.consensus;
 
 import org.agrona.DirectBuffer;
 
-/** One member of a group, without sockets and without a clock: messages, commands and the time go in. Used by one thread. */
+/**
+ * The protocol state machine of one cluster node. It has no sockets or clock; its inputs are messages, commands and
+ * time. Not thread-safe.
+ */
 public interface Replica {
-    /** What becomes of a command. */
-    enum Proposal {
-        /** It is in the log, or was executed before. The reply follows, unless this member ceases to lead. */
-        TAKEN,
-        /** Another member leads, or nobody. */
-        NOT_LEADER,
-        /** Too many entries are under way: try again. */
-        BUSY,
-        /** The client has sent so many later ones that nobody knows whether this one was executed. */
-        TOO_OLD,
-        /** The client's session has expired, so the command may or may not have been executed. Continue with a new client ID. */
-        SESSION_EXPIRED,
-        /** It does not fit into a message. */
-        TOO_LONG
-    }
 
     /**
-     * A message from another member. What is damaged, of another group, or of no use is counted and left.
-     *
-     * @param buffer holds it, and may be used again after the call.
-     * @param offset where it begins.
-     * @param length its bytes.
+     * Handles a message from another node. Corrupt, foreign and unknown messages are counted and dropped. The buffer
+     * may be reused after the call.
      */
     void onMessage(DirectBuffer buffer, int offset, int length);
 
     /**
-     * A client's command. The leader replies when it is committed and executed.
+     * Proposes a client command. The leader replies once it is committed and executed.
      *
-     * @param client the ID of the client's session. Assign IDs in ascending order: an unknown ID below an expired one counts as expired.
-     * @param sequence which of the client's commands it is, from 0. Sent again, it has the same number.
-     * @param command holds it, and may be used again after the call.
-     * @param offset where it begins.
-     * @param length its bytes, at most {@link GroupSettings#maxCommandBytes()}.
-     * @return what becomes of it.
+     * @param clientId the ID of the client's session. Assign IDs in ascending order: an unknown ID below an expired one
+     *     counts as expired.
+     * @param sequence the command's sequence number, from 0. A retry uses the same number.
+     * @param command the command's buffer, which may be reused after the call.
+     * @param length at most {@link ClusterSettings#maxCommandBytes()}.
      */
-    Proposal propose(long client, long sequence, DirectBuffer command, int offset, int length);
+    ProposalStatus propose(long clientId, long sequence, DirectBuffer command, int offset, int length);
 
     /**
-     * The time goes on. To be called after each batch of messages and commands, because it also sends what they led to; and at least ten times
-     * within a timeout. If it was not called for longer, this member stood still itself, and does not blame the others.
+     * Advances the time and sends pending output. Call it after each batch of messages and commands, and at least ten
+     * times per election timeout. A long gap between calls counts as a local pause, not as a failure of other nodes.
      *
-     * @param timeNs of a clock; if it jumps back, time stands still.
+     * @param timeNs the current time. Backward jumps are ignored.
      */
     void onTick(long timeNs);
 
-    /** Does not wait for a time-out to run for leader. For one member of a new group, once it reaches the others. */
-    default void runAtOnce() {}
+    /** Skips the election timeout. Call it on one node of a new cluster, once it is connected to the others. */
+    default void startElectionNow() {}
 
-    /** {@return the ballot in which it leads, and takes commands; -1 if it does not lead} */
-    long ballotLed();
+    /** Returns the ballot in which this node is the leader, or -1 if it is not. */
+    long leaderBallot();
 
-    /** {@return the member that leads as far as this one knows, or -1} */
+    /** Returns the ID of the leader as known to this node, or -1. */
     default int leader() {
         return -1;
     }
 
-    /** {@return whether it has noticed that there is no leader, and wants to lead} */
-    default boolean isRunning() {
+    /** Returns whether this node is a candidate or pre-candidate. */
+    default boolean isCandidate() {
         return false;
     }
 }

@@ -1,188 +1,192 @@
 package io.fizeau.transports.consensus;
 
 import io.fizeau.core.random.SplitMix64;
-import io.fizeau.transports.consensus.Leadership.Peer;
-import io.fizeau.transports.consensus.Leadership.Snapshot;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * One member of a group that agrees on a log of commands, without sockets and without a clock. Messages, commands and the time go in;
- * messages and replies come out. {@link Raft} and {@link MultiPaxos} differ in how they elect a leader, and in which entries count. All else
- * is the same code, so that a comparison is fair (Howard and Mortier, <em>Paxos vs Raft: have we reached consensus on distributed
- * consensus?</em>, PaPoC 2020).
+ * One node of a replicated log, without sockets or a clock. Its inputs are messages, commands and time; its outputs are
+ * messages and replies. {@link Raft} and {@link MultiPaxos} differ only in leader election and commit rule. They share
+ * all other code, so that a comparison is fair (Howard and Mortier, <em>Paxos vs Raft: have we reached consensus on
+ * distributed consensus?</em>, PaPoC 2020).
  *
- * <p>A <em>ballot</em> is what Raft calls a term. An entry is <em>committed</em> when a quorum holds it; then it never changes, and each
- * member executes it.
+ * <p>A <em>ballot</em> is Raft's term. An entry is <em>committed</em> once a quorum has stored it; it then never
+ * changes, and every node executes it.
  *
- * <p>Unlike in the Raft paper, a leader does not search for the place where a follower's log departs from its own. What a follower has
- * committed is always the leader's, so the leader sends what comes after it. This repeats some entries after an election, and saves a check
- * in each message.
+ * <p>Unlike in the Raft paper, the leader does not search for the point at which a follower's log diverges. A
+ * follower's committed prefix always matches, so the leader sends everything after it. This resends some entries after
+ * an election but avoids a consistency check in each message.
  *
- * <p>Used by one thread. Once the buffers have grown, a commit allocates nothing.
+ * <p>Not thread-safe. Commits are allocation-free once the buffers have grown.
  */
 public abstract class ReplicatedLog implements Replica {
-    /** Nobody. */
+    /** The ID that denotes no node. */
     public static final int NONE = -1;
 
-    /** A member keeps so many windows of entries. A follower that is further behind gets a snapshot. */
-    static final int KEPT_WINDOWS = 4;
+    /** The windows of entries that a node retains. A follower that lags further gets a snapshot. */
+    static final int RETAINED_WINDOWS = 4;
 
-    /** What a member does. */
-    public enum Role {
-        /** It accepts what a leader sends. */
+    /** The role of a cluster node. */
+    public enum ReplicaRole {
+        /** Accepts entries from the leader. */
         FOLLOWER,
-        /** It asks whether others would vote for it. */
-        ASKING,
-        /** It asks for votes. */
+        /** Requests pre-votes. */
+        PRE_CANDIDATE,
+        /** Requests votes. */
         CANDIDATE,
-        /** It proposes entries. */
+        /** Proposes entries. */
         LEADER
     }
 
-    final GroupSettings settings;
+    final ClusterSettings settings;
     final int self;
-    final Entries entries;
-    /** The highest ballot that this member knows. It accepts nothing from a lower one. */
+    final LogEntryRing entries;
+    /** The highest ballot seen. The node accepts nothing from a lower one. */
     long ballot;
-    /** The member that it has voted for in this ballot. */
-    int vote = NONE;
+    /** The node voted for in this ballot. */
+    int votedFor = NONE;
 
-    Role role = Role.FOLLOWER;
+    ReplicaRole role = ReplicaRole.FOLLOWER;
     int leader = NONE;
-    long last;
-    long commit;
-    /** The log is the leader's up to here. */
-    long matched;
+    long lastIndex;
+    long commitIndex;
+    /** The highest index up to which this log matches the leader's. */
+    long matchIndex;
 
-    final Packet received;
-    final Packet out;
+    final ConsensusPacket received;
+    final ConsensusPacket out;
 
     private final LogStorage storage;
-    private final Member.Output output;
-    private final Sessions sessions;
-    private final Outbox outbox = new Outbox();
-    private final Outbox.Door door = this::pass; // made once
-    private final Leadership leadership;
-    private final Snapshot snapshot = new Snapshot(); // for log compaction
-    private final SnapshotAssembler incoming = new SnapshotAssembler();
+    private final ClusterNodeOutput output;
+    private final ClientSessions sessions;
+    private final DurableOutbox outbox = new DurableOutbox();
+    private final OutboxSink outboxSink = this::dispatch; // cached to avoid allocation
+    private final LeaderReplicator replicator;
+    private final LogSnapshot snapshot = new LogSnapshot(); // for log compaction
+    private final SnapshotAssembler snapshotAssembler = new SnapshotAssembler();
     private final long incarnation;
 
-    private long random;
+    private long randomState;
     long nowNs;
-    private long noted; // as committed, on the disk
-    private boolean isAnswerOwed;
-    private long heardLeaderNs;
-    private long deadlineNs;
-    private long asked;
-    private int votes;
-    private long refused;
+    private long persistedCommitIndex;
+    private boolean isAckPending;
+    private long lastLeaderContactNs;
+    private long electionDeadlineNs;
+    private long electionBallot;
+    private int voteMask;
+    private long invalidMessageCount;
 
-    ReplicatedLog(final Member member, final long nowNs) {
-        this.settings = member.settings();
-        this.self = member.self();
-        this.storage = member.storage();
-        this.output = member.output();
-        this.sessions = new Sessions(member.machine());
-        this.entries = new Entries(KEPT_WINDOWS * settings.window());
-        this.received = new Packet(settings.maxMessageBytes());
-        this.out = new Packet(settings.maxMessageBytes());
-        this.random = SplitMix64.mix(member.seed() + self);
-        this.incarnation = SplitMix64.mix(random);
+    ReplicatedLog(final ClusterNode node, final long nowNs) {
+        this.settings = node.settings();
+        this.self = node.self();
+        this.storage = node.storage();
+        this.output = node.output();
+        this.sessions = new ClientSessions(node.stateMachine());
+        this.entries = new LogEntryRing(RETAINED_WINDOWS * settings.window());
+        this.received = new ConsensusPacket(settings.maxMessageBytes());
+        this.out = new ConsensusPacket(settings.maxMessageBytes());
+        this.randomState = SplitMix64.mix(node.seed() + self);
+        this.incarnation = SplitMix64.mix(randomState);
         this.nowNs = nowNs;
-        this.leadership = new Leadership(this);
-        storage.recover(new Recovery());
-        matched = commit;
-        waitForLeader();
+        this.replicator = new LeaderReplicator(this);
+        storage.recover(new RecoveryHandler());
+        matchIndex = commitIndex;
+        resetElectionTimer();
     }
 
-    // What Raft and Multi-Paxos do differently
+    // Differences between Raft and Multi-Paxos
 
-    /** {@return whether a member asks before it runs, so that one that was cut off does not disturb the others} */
-    abstract boolean asksBeforeItRuns();
+    /** Returns whether a pre-vote precedes an election, so that a partitioned node does not disrupt the cluster. */
+    abstract boolean usesPreVote();
 
-    /** {@return whether an entry is decided for itself, or only together with those before it} */
-    abstract boolean isEachEntryForItself();
+    /** Returns whether an entry can be decided without the entries before it. */
+    abstract boolean decidesEntriesIndependently();
 
-    /** {@return the next ballot above this one in which this member may run} */
-    abstract long ballotAbove(long other);
+    /** Returns the lowest ballot above the given one that this node may use. */
+    abstract long nextBallotAbove(long other);
 
-    /** {@return whether a member may lead whose last entry has this index and ballot} */
-    abstract boolean isFit(long candidatesLast, long ballotOfLast);
+    /** Returns whether a candidate with the given last entry may become leader. */
+    abstract boolean isCandidateEligible(long candidateLastIndex, long candidateLastBallot);
 
-    /** Adds to the vote in {@link #out} what the candidate must know, from this entry on. */
-    abstract void report(long first);
+    /** Appends to the vote in {@link #out} the accepted entries that the candidate needs, from the given index. */
+    abstract void appendAcceptedEntries(long first);
 
-    /** Takes the report in {@link #received}. {@return whether it is complete, so that the vote counts} */
-    abstract boolean learn(int voter);
+    /**
+     * Merges the entries of the vote in {@link #received}. Returns whether they are complete, so that the vote counts.
+     */
+    abstract boolean mergeAcceptedEntries(int voter);
 
-    /** Makes the log of a new leader ready. */
-    abstract void prepare();
+    /** Prepares the log of a newly elected leader. */
+    abstract void onElected();
 
-    /** Takes an entry of the leader from {@link #received}, after {@link #matched}. {@return whether it is kept} */
-    abstract boolean accept(long index, long entryBallot, int at, int length);
+    /** Handles an entry in {@link #received} with an index above {@link #matchIndex}. Returns whether it was stored. */
+    abstract boolean accept(long index, long entryBallot, int position, int length);
 
-    /** {@return up to where entries are committed, by what members hold} */
-    abstract long committable();
+    /** Returns the highest index that the acknowledgements allow to commit. */
+    abstract long computeCommitIndex();
 
     // Inputs
 
     @Override
     public final void onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        if (!received.read(buffer, offset, length, settings.group())
+        if (!received.read(buffer, offset, length, settings.clusterTag())
                 || received.sender() < 0
-                || received.sender() >= settings.members()) {
-            refused++;
+                || received.sender() >= settings.nodeCount()) {
+            invalidMessageCount++;
             return;
         }
         final int from = received.sender();
         switch (received.type()) {
-            case Packet.ASK -> onAsk(from);
-            case Packet.VOTE -> onVote(from);
-            case Packet.APPEND -> onAppend(from);
-            case Packet.ACK -> onAcknowledged(from);
-            case Packet.SNAPSHOT -> onSnapshot(from);
-            case Packet.RECEIVED -> onReceived(from);
-            case Packet.FORWARD -> onForwarded();
-            default -> refused++;
+            case ConsensusPacket.REQUEST_VOTE -> onRequestVote(from);
+            case ConsensusPacket.VOTE -> onVote(from);
+            case ConsensusPacket.APPEND -> onAppend(from);
+            case ConsensusPacket.ACK -> onAck(from);
+            case ConsensusPacket.SNAPSHOT -> onSnapshot(from);
+            case ConsensusPacket.SNAPSHOT_ACK -> onSnapshotAck(from);
+            case ConsensusPacket.FORWARD -> onForwarded();
+            default -> invalidMessageCount++;
         }
     }
 
     @Override
-    public final Proposal propose(
+    public final ProposalStatus propose(
             final long client, final long sequence, final DirectBuffer command, final int offset, final int length) {
-        if (role != Role.LEADER) {
-            return Proposal.NOT_LEADER;
+        if (role != ReplicaRole.LEADER) {
+            return ProposalStatus.NOT_LEADER;
         }
         if (length > settings.maxCommandBytes()) {
-            return Proposal.TOO_LONG;
+            return ProposalStatus.TOO_LONG;
         }
         if (sessions.isExecuted(client, sequence)) {
             reply(client, sequence);
-            return Proposal.TAKEN;
+            return ProposalStatus.ACCEPTED;
         }
         if (sessions.isExpired(client)) {
-            return Proposal.SESSION_EXPIRED;
+            return ProposalStatus.SESSION_EXPIRED;
         }
         if (sessions.isTooOld(client, sequence)) {
-            return Proposal.TOO_OLD;
+            return ProposalStatus.TOO_OLD;
         }
-        if (last - commit >= settings.window()) {
-            return Proposal.BUSY;
+        if (lastIndex - commitIndex >= settings.window()) {
+            return ProposalStatus.BUSY;
         }
-        leadership.retainEntries();
-        last++;
-        entries.putCommand(last, ballot, client, sequence, command, offset, length);
-        keep(last);
-        return Proposal.TAKEN;
+        replicator.retainEntries();
+        lastIndex++;
+        entries.putCommand(lastIndex, ballot, client, sequence, command, offset, length);
+        persistEntry(lastIndex);
+        return ProposalStatus.ACCEPTED;
     }
 
-    /** If it cannot be taken now, it comes again. */
+    /** Proposes a forwarded command. If it is not accepted, node 0 forwards it again. */
     private void onForwarded() {
-        final Proposal taken =
-                propose(received.first(), received.last(), received.bytes, Packet.BODY, received.length - Packet.BODY);
-        assert taken != Proposal.TOO_LONG;
-        if (taken == Proposal.SESSION_EXPIRED) {
+        final ProposalStatus status = propose(
+                received.first(),
+                received.last(),
+                received.bytes,
+                ConsensusPacket.HEADER_BYTES,
+                received.length - ConsensusPacket.HEADER_BYTES);
+        assert status != ProposalStatus.TOO_LONG;
+        if (status == ProposalStatus.SESSION_EXPIRED) {
             output.onSessionExpired(received.first());
         }
     }
@@ -191,267 +195,285 @@ public abstract class ReplicatedLog implements Replica {
     public final void onTick(final long timeNs) {
         final long elapsedNs = Math.max(0, timeNs - nowNs);
         nowNs += elapsedNs;
-        if (elapsedNs > settings.timeoutNs() / 2) {
-            deadlineNs += elapsedNs;
-            heardLeaderNs += elapsedNs;
-            leadership.pause(elapsedNs);
+        if (elapsedNs > settings.electionTimeoutNs() / 2) {
+            electionDeadlineNs += elapsedNs;
+            lastLeaderContactNs += elapsedNs;
+            replicator.onLocalPause(elapsedNs);
         }
-        if (isAnswerOwed && leader != NONE) {
-            isAnswerOwed = false;
-            acknowledge(leader, 1, 0, 0);
+        if (isAckPending && leader != NONE) {
+            isAckPending = false;
+            sendAck(leader, 1, 0, 0);
         }
-        storage.flush();
-        outbox.release(storage, door);
-        if (role == Role.LEADER) {
-            leadership.lead();
-        } else if (nowNs >= deadlineNs) {
-            run();
-        } else if (role != Role.FOLLOWER) {
-            solicit();
+        storage.fsync();
+        outbox.release(storage, outboxSink);
+        if (role == ReplicaRole.LEADER) {
+            replicator.doWork();
+        } else if (nowNs >= electionDeadlineNs) {
+            startElection();
+        } else if (role != ReplicaRole.FOLLOWER) {
+            requestMissingVotes();
         }
-        storage.flush();
-        outbox.release(storage, door);
-        if (storage.wantsSnapshot() && commit > 0) {
+        storage.fsync();
+        outbox.release(storage, outboxSink);
+        if (storage.needsCompaction() && commitIndex > 0) {
             snapshot.take(this);
-            storage.snapshot(snapshot.index, snapshot.ballot, last, snapshot.state, snapshot.length);
-            noted = snapshot.index;
+            storage.writeSnapshot(snapshot.index, snapshot.ballot, lastIndex, snapshot.state, snapshot.length);
+            persistedCommitIndex = snapshot.index;
         }
     }
 
     // Elections
 
-    private void waitForLeader() {
-        random = SplitMix64.mix(random);
-        deadlineNs = nowNs + settings.timeoutNs() + Math.floorMod(random, settings.timeoutNs());
+    private void resetElectionTimer() {
+        randomState = SplitMix64.mix(randomState);
+        electionDeadlineNs =
+                nowNs + settings.electionTimeoutNs() + Math.floorMod(randomState, settings.electionTimeoutNs());
     }
 
-    private boolean hearsLeader() {
-        return role == Role.LEADER || (leader != NONE && nowNs - heardLeaderNs < settings.timeoutNs());
+    private boolean hasLiveLeader() {
+        return role == ReplicaRole.LEADER
+                || (leader != NONE && nowNs - lastLeaderContactNs < settings.electionTimeoutNs());
     }
 
-    /** Joins a ballot, as the follower of its leader or of nobody yet. */
-    final void follow(final long newBallot, final int newLeader) {
+    /** Becomes a follower in the given ballot. The leader may be {@link #NONE}. */
+    final void becomeFollower(final long newBallot, final int newLeader) {
         if (newBallot > ballot) {
             ballot = newBallot;
-            vote = NONE;
-            storage.promise(ballot, vote);
-            matched = commit; // it described the log of another leader
+            votedFor = NONE;
+            storage.writePromise(ballot, votedFor);
+            matchIndex = commitIndex; // it referred to the previous leader's log
         }
-        if (role == Role.LEADER) {
-            leadership.stepDown();
+        if (role == ReplicaRole.LEADER) {
+            replicator.stepDown();
         }
-        if (role != Role.FOLLOWER) {
-            role = Role.FOLLOWER;
-            waitForLeader();
+        if (role != ReplicaRole.FOLLOWER) {
+            role = ReplicaRole.FOLLOWER;
+            resetElectionTimer();
         }
         leader = newLeader;
     }
 
-    private void run() {
+    private void startElection() {
         leader = NONE;
-        asked = ballotAbove(ballot);
-        if (asksBeforeItRuns()) {
-            role = Role.ASKING;
+        electionBallot = nextBallotAbove(ballot);
+        if (usesPreVote()) {
+            role = ReplicaRole.PRE_CANDIDATE;
         } else {
-            runInBallot();
+            becomeCandidate();
         }
-        startCounting();
+        startVoteRound();
     }
 
-    private void runInBallot() {
-        role = Role.CANDIDATE;
-        ballot = asked;
-        vote = self;
-        storage.promise(ballot, vote);
-        matched = commit;
+    private void becomeCandidate() {
+        role = ReplicaRole.CANDIDATE;
+        ballot = electionBallot;
+        votedFor = self;
+        storage.writePromise(ballot, votedFor);
+        matchIndex = commitIndex;
     }
 
-    private void startCounting() {
-        votes = 0;
-        leadership.startCounting();
-        waitForLeader();
-        solicit();
+    private void startVoteRound() {
+        voteMask = 0;
+        replicator.startElection();
+        resetElectionTimer();
+        requestMissingVotes();
     }
 
-    /** Asks those that have not answered. A candidate gets its own vote by the same rules. */
-    private void solicit() {
-        for (int member = 0; member < settings.members(); member++) {
-            if ((votes & 1 << member) == 0 && leadership.isOverdue(leadership.peers[member])) {
-                ask(member);
+    /** Requests the outstanding votes. The candidate's own vote takes the same path. */
+    private void requestMissingVotes() {
+        for (int nodeId = 0; nodeId < settings.nodeCount(); nodeId++) {
+            if ((voteMask & 1 << nodeId) == 0 && replicator.isOverdue(replicator.peers[nodeId])) {
+                requestVote(nodeId);
             }
         }
     }
 
-    private void ask(final int member) {
-        final Peer peer = leadership.peers[member];
-        peer.sentNs = nowNs;
-        out.begin(Packet.ASK, self, role == Role.ASKING ? Packet.PRE : 0, settings.group(), asked)
-                .with(peer.next, last, commit, entries.ballot(last));
-        promise(member);
+    private void requestVote(final int nodeId) {
+        final FollowerProgress peer = replicator.peers[nodeId];
+        peer.lastSentNs = nowNs;
+        out.begin(
+                        ConsensusPacket.REQUEST_VOTE,
+                        self,
+                        role == ReplicaRole.PRE_CANDIDATE ? ConsensusPacket.PRE_VOTE : 0,
+                        settings.clusterTag(),
+                        electionBallot)
+                .withFields(peer.nextIndex, lastIndex, commitIndex, entries.ballot(lastIndex));
+        sendWhenDurable(nodeId);
     }
 
-    private void onAsk(final int candidate) {
-        final long wanted = received.ballot();
-        final boolean isQuestion = received.has(Packet.PRE);
-        final boolean isFit = isFit(received.last(), received.stamp());
+    private void onRequestVote(final int candidate) {
+        final long requestedBallot = received.ballot();
+        final boolean isPreVote = received.hasFlag(ConsensusPacket.PRE_VOTE);
+        final boolean isCandidateEligible = isCandidateEligible(received.last(), received.stamp());
         final boolean isGranted;
-        if (isQuestion) {
-            isGranted = wanted > ballot && !hearsLeader() && isFit;
+        if (isPreVote) {
+            isGranted = requestedBallot > ballot && !hasLiveLeader() && isCandidateEligible;
         } else {
-            if (wanted > ballot) {
-                follow(wanted, NONE);
+            if (requestedBallot > ballot) {
+                becomeFollower(requestedBallot, NONE);
             }
-            isGranted = wanted == ballot && (vote == NONE || vote == candidate) && isFit;
-            if (isGranted && vote == NONE) {
-                vote = candidate;
-                storage.promise(ballot, vote);
-                waitForLeader();
+            isGranted = requestedBallot == ballot && (votedFor == NONE || votedFor == candidate) && isCandidateEligible;
+            if (isGranted && votedFor == NONE) {
+                votedFor = candidate;
+                storage.writePromise(ballot, votedFor);
+                resetElectionTimer();
             }
         }
-        final int flags = (isQuestion ? Packet.PRE : 0) | (isGranted ? Packet.GRANTED : 0);
-        out.begin(Packet.VOTE, self, flags, settings.group(), wanted).with(received.first(), last, commit, ballot);
-        if (isGranted && !isQuestion) {
-            report(received.first());
+        final int flags = (isPreVote ? ConsensusPacket.PRE_VOTE : 0) | (isGranted ? ConsensusPacket.GRANTED : 0);
+        out.begin(ConsensusPacket.VOTE, self, flags, settings.clusterTag(), requestedBallot)
+                .withFields(received.first(), lastIndex, commitIndex, ballot);
+        if (isGranted && !isPreVote) {
+            appendAcceptedEntries(received.first());
         }
-        promise(candidate);
+        sendWhenDurable(candidate);
     }
 
     private void onVote(final int voter) {
         if (received.stamp() > ballot) {
-            follow(received.stamp(), NONE);
+            becomeFollower(received.stamp(), NONE);
         }
-        final boolean isQuestion = received.has(Packet.PRE);
-        if (role != (isQuestion ? Role.ASKING : Role.CANDIDATE)
-                || received.ballot() != asked
-                || !received.has(Packet.GRANTED)
-                || (!isQuestion && !learn(voter))) {
+        final boolean isPreVote = received.hasFlag(ConsensusPacket.PRE_VOTE);
+        if (role != (isPreVote ? ReplicaRole.PRE_CANDIDATE : ReplicaRole.CANDIDATE)
+                || received.ballot() != electionBallot
+                || !received.hasFlag(ConsensusPacket.GRANTED)
+                || (!isPreVote && !mergeAcceptedEntries(voter))) {
             return;
         }
-        leadership.peers[voter].matched = received.commit();
-        votes |= 1 << voter;
-        if (Integer.bitCount(votes) >= settings.electionQuorum()) {
-            if (isQuestion) {
-                runInBallot();
-                startCounting();
+        replicator.peers[voter].matchIndex = received.commit();
+        voteMask |= 1 << voter;
+        if (Integer.bitCount(voteMask) >= settings.electionQuorum()) {
+            if (isPreVote) {
+                becomeCandidate();
+                startVoteRound();
             } else {
-                role = Role.LEADER;
+                role = ReplicaRole.LEADER;
                 leader = self;
-                leadership.begin();
-                prepare();
+                replicator.becomeLeader();
+                onElected();
             }
         }
     }
 
-    /** Asks a voter for the rest of its report. */
-    final void askForMore(final int voter, final long first) {
-        waitForLeader(); // the election goes on
-        leadership.peers[voter].next = first;
-        ask(voter);
+    /** Requests the rest of a voter's accepted entries. */
+    final void requestMoreEntries(final int voter, final long first) {
+        resetElectionTimer(); // the election is making progress
+        replicator.peers[voter].nextIndex = first;
+        requestVote(voter);
     }
 
-    /** Lets another member run that knows more. */
-    final void giveUp() {
-        follow(ballot, NONE);
-        deadlineNs += 2 * settings.timeoutNs();
+    /** Abandons the election, so that a node with a longer log can win. */
+    final void abandonElection() {
+        becomeFollower(ballot, NONE);
+        electionDeadlineNs += 2 * settings.electionTimeoutNs();
     }
 
-    private void onAcknowledged(final int member) {
+    private void onAck(final int nodeId) {
         if (received.ballot() > ballot) {
-            follow(received.ballot(), NONE);
-        } else if (role == Role.LEADER && received.ballot() == ballot) {
-            leadership.onAcknowledged(member);
-            commitTo(committable());
+            becomeFollower(received.ballot(), NONE);
+        } else if (role == ReplicaRole.LEADER && received.ballot() == ballot) {
+            replicator.onAck(nodeId);
+            commitTo(computeCommitIndex());
         }
     }
 
-    private void onReceived(final int member) {
-        if (role == Role.LEADER && received.ballot() == ballot) {
-            leadership.onReceived(member);
+    private void onSnapshotAck(final int nodeId) {
+        if (role == ReplicaRole.LEADER && received.ballot() == ballot) {
+            replicator.onSnapshotAck(nodeId);
         }
     }
 
-    /** {@return how many members hold what this leader has at an index} */
-    final int holders(final long index) {
-        return leadership.holders(index);
+    /** Returns the number of nodes that have this leader's entry at the index. */
+    final int replicaCount(final long index) {
+        return replicator.replicaCount(index);
     }
 
-    // The follower
+    // Follower
 
     private void onAppend(final int from) {
         if (received.ballot() < ballot) {
-            acknowledge(from, 1, 0, 0);
+            sendAck(from, 1, 0, 0);
             return;
         }
-        hear(from);
+        onLeaderContact(from);
         long index = received.first();
-        int at = Packet.BODY;
-        while (received.hasEntry(at)) {
-            final int length = received.entryBytes(at);
-            if (index > matched
-                    && (index >= commit + entries.capacity()
-                            || !accept(index, received.entryBallot(at), at + Packet.ENTRY_HEADER, length))) {
+        int position = ConsensusPacket.HEADER_BYTES;
+        while (received.hasEntry(position)) {
+            final int length = received.entryBytes(position);
+            if (index > matchIndex
+                    && (index >= commitIndex + entries.capacity()
+                            || !accept(
+                                    index,
+                                    received.entryBallot(position),
+                                    position + ConsensusPacket.ENTRY_HEADER_BYTES,
+                                    length))) {
                 break;
             }
             index++;
-            at += Packet.ENTRY_HEADER + length;
+            position += ConsensusPacket.ENTRY_HEADER_BYTES + length;
         }
-        commitTo(Math.min(received.commit(), matched));
-        acknowledge(from, received.first(), index - 1, received.stamp());
+        commitTo(Math.min(received.commit(), matchIndex));
+        sendAck(from, received.first(), index - 1, received.stamp());
     }
 
-    private void acknowledge(final int to, final long first, final long accepted, final long stamp) {
-        out.begin(Packet.ACK, self, 0, settings.group(), ballot).with(first, accepted, matched, stamp);
+    private void sendAck(final int to, final long first, final long accepted, final long stamp) {
+        out.begin(ConsensusPacket.ACK, self, 0, settings.clusterTag(), ballot)
+                .withFields(first, accepted, matchIndex, stamp);
         out.add(incarnation);
-        promise(to);
+        sendWhenDurable(to);
     }
 
-    /** A leader speaks, maybe for the first time. */
-    private void hear(final int from) {
+    /** Follows the sender, if it is a new leader, and resets the election timer. */
+    private void onLeaderContact(final int from) {
         if (leader != from || received.ballot() > ballot) {
-            follow(received.ballot(), from);
-            advance();
+            becomeFollower(received.ballot(), from);
+            advanceMatchIndex();
         }
-        heardLeaderNs = nowNs;
-        waitForLeader();
+        lastLeaderContactNs = nowNs;
+        resetElectionTimer();
     }
 
-    /** Entries that came early count once the gap before them is filled. */
-    final void advance() {
-        while (entries.heardIn(matched + 1) == ballot) {
-            matched++;
-            if (matched > last) {
-                last = matched;
-                keep(last);
+    /** Advances the match index over buffered entries whose gap has been filled. */
+    final void advanceMatchIndex() {
+        while (entries.receivedBallot(matchIndex + 1) == ballot) {
+            matchIndex++;
+            if (matchIndex > lastIndex) {
+                lastIndex = matchIndex;
+                persistEntry(lastIndex);
             }
         }
     }
 
-    // Both
+    // All roles
 
     /**
-     * Notes an entry for the disk. A member that starts again reads all entries since the last one that it knows to be committed, and needs room
-     * for them and for new ones.
+     * Writes an entry to storage. It also writes the commit index periodically, because recovery must fit all entries
+     * after that index in the ring, with room for new ones.
      */
-    final void keep(final long index) {
-        if (index - noted > entries.capacity() / 2 && commit > noted) {
-            noted = commit;
-            storage.committed(commit);
+    final void persistEntry(final long index) {
+        if (index - persistedCommitIndex > entries.capacity() / 2 && commitIndex > persistedCommitIndex) {
+            persistedCommitIndex = commitIndex;
+            storage.writeCommitIndex(commitIndex);
         }
-        storage.entry(index, entries.ballot(index), entries.content(index), entries.length(index));
+        storage.writeEntry(index, entries.ballot(index), entries.content(index), entries.length(index));
     }
 
     private void commitTo(final long target) {
-        while (commit < target) {
-            commit++;
-            final int length = entries.length(commit);
-            if (length >= Entries.COMMAND) {
-                final DirectBuffer content = entries.content(commit);
+        while (commitIndex < target) {
+            commitIndex++;
+            final int length = entries.length(commitIndex);
+            if (length >= LogEntryRing.COMMAND_OFFSET) {
+                final DirectBuffer content = entries.content(commitIndex);
                 final long client = content.getLong(0);
                 final long sequence = content.getLong(Long.BYTES);
-                if (sessions.execute(client, sequence, content, Entries.COMMAND, length - Entries.COMMAND)
-                        && role == Role.LEADER) {
+                if (sessions.execute(
+                                client,
+                                sequence,
+                                content,
+                                LogEntryRing.COMMAND_OFFSET,
+                                length - LogEntryRing.COMMAND_OFFSET)
+                        && role == ReplicaRole.LEADER) {
                     reply(client, sequence);
-                } else if (role == Role.LEADER && sessions.isExpired(client)) {
+                } else if (role == ReplicaRole.LEADER && sessions.isExpired(client)) {
                     output.onSessionExpired(client);
                 }
             }
@@ -463,22 +485,22 @@ public abstract class ReplicatedLog implements Replica {
     }
 
     /** Sends {@link #out} now. */
-    final boolean send(final int member) {
-        out.seal();
-        return output.send(member, out.bytes, out.length);
+    final boolean send(final int nodeId) {
+        out.writeChecksum();
+        return output.send(nodeId, out.bytes, out.length);
     }
 
-    /** Sends what others may rely on: when everything noted so far is on the disk. */
-    final void promise(final int member) {
-        out.seal();
-        outbox.add(member, out, storage.written());
+    /** Sends {@link #out} once all earlier writes are durable. */
+    final void sendWhenDurable(final int nodeId) {
+        out.writeChecksum();
+        outbox.add(nodeId, out, storage.writePosition());
     }
 
-    private void pass(final int member, final DirectBuffer message, final int length) {
-        if (member == self) {
+    private void dispatch(final int nodeId, final DirectBuffer message, final int length) {
+        if (nodeId == self) {
             onMessage(message, 0, length);
-        } else if (!output.send(member, message, length) && member == leader) {
-            isAnswerOwed = true; // a candidate asks again, but a leader may have nothing more to send
+        } else if (!output.send(nodeId, message, length) && nodeId == leader) {
+            isAckPending = true; // a candidate retries, but a leader may have nothing more to send
         }
     }
 
@@ -486,94 +508,95 @@ public abstract class ReplicatedLog implements Replica {
 
     private void onSnapshot(final int from) {
         if (received.ballot() < ballot) {
-            acknowledge(from, 1, 0, 0);
+            sendAck(from, 1, 0, 0);
             return;
         }
-        hear(from);
+        onLeaderContact(from);
         final long index = received.last();
-        if (index > commit) {
-            final int length = incoming.add(received);
+        if (index > commitIndex) {
+            final int length = snapshotAssembler.add(received);
             if (length < received.commit()) {
-                out.begin(Packet.RECEIVED, self, 0, settings.group(), ballot).with(length, index, 0, 0);
-                promise(from);
+                out.begin(ConsensusPacket.SNAPSHOT_ACK, self, 0, settings.clusterTag(), ballot)
+                        .withFields(length, index, 0, 0);
+                sendWhenDurable(from);
                 return;
             }
-            sessions.load(incoming.state(), length);
-            install(index, received.stamp());
-            storage.snapshot(index, received.stamp(), last, incoming.state(), length);
-            matched = Math.max(matched, index);
-            advance();
+            sessions.load(snapshotAssembler.state(), length);
+            installSnapshot(index, received.stamp());
+            storage.writeSnapshot(index, received.stamp(), lastIndex, snapshotAssembler.state(), length);
+            matchIndex = Math.max(matchIndex, index);
+            advanceMatchIndex();
         }
-        acknowledge(from, 1, 0, 0);
+        sendAck(from, 1, 0, 0);
     }
 
-    /** Writes the state after the last committed entry. {@return its bytes} */
-    final int save(final MutableDirectBuffer to) {
+    /** Serializes the state after the last committed entry and returns its length. */
+    final int saveSnapshot(final MutableDirectBuffer to) {
         return sessions.save(to);
     }
 
-    /** The state is the one after this entry. What follows it in the log stays if it is still part of the same log. */
-    private void install(final long index, final long ballotOfIndex) {
-        if (!isEachEntryForItself() && entries.ballot(index) != ballotOfIndex) {
-            last = index;
+    /** Moves the log to a snapshot's index. Later entries stay unless they conflict with the snapshot. */
+    private void installSnapshot(final long index, final long snapshotBallot) {
+        if (!decidesEntriesIndependently() && entries.ballot(index) != snapshotBallot) {
+            lastIndex = index;
         }
-        last = Math.max(last, index);
-        commit = index;
-        noted = index;
-        entries.cut(index, ballotOfIndex);
+        lastIndex = Math.max(lastIndex, index);
+        commitIndex = index;
+        persistedCommitIndex = index;
+        entries.compact(index, snapshotBallot);
     }
 
-    /** Reads what a member had kept before it started again. */
-    private final class Recovery implements LogStorage {
+    /** Replays the stored records after a restart. */
+    private final class RecoveryHandler implements LogStorage {
         @Override
-        public void promise(final long promised, final int votedFor) {
-            ballot = promised;
-            vote = votedFor;
+        public void writePromise(final long promisedBallot, final int newVotedFor) {
+            ballot = promisedBallot;
+            votedFor = newVotedFor;
         }
 
         @Override
-        public void entry(final long index, final long entryBallot, final DirectBuffer content, final int length) {
+        public void writeEntry(final long index, final long entryBallot, final DirectBuffer content, final int length) {
             entries.put(index, entryBallot, entryBallot, content, 0, length);
-            last = isEachEntryForItself() ? Math.max(last, index) : index;
+            lastIndex = decidesEntriesIndependently() ? Math.max(lastIndex, index) : index;
         }
 
         @Override
-        public void committed(final long index) {
+        public void writeCommitIndex(final long index) {
             commitTo(index);
-            noted = commit;
+            persistedCommitIndex = commitIndex;
         }
 
         @Override
-        public void snapshot(
+        public void writeSnapshot(
                 final long index,
                 final long entryBallot,
-                final long lastIndex,
+                final long lastLogIndex,
                 final DirectBuffer state,
                 final int length) {
             sessions.load(state, length);
-            install(index, entryBallot);
+            installSnapshot(index, entryBallot);
         }
     }
 
-    // What others may know
+    // Accessors
 
     @Override
-    public final void runAtOnce() {
-        deadlineNs = nowNs;
+    public final void startElectionNow() {
+        electionDeadlineNs = nowNs;
     }
 
     @Override
-    public final long ballotLed() {
-        return role == Role.LEADER ? ballot : -1;
+    public final long leaderBallot() {
+        return role == ReplicaRole.LEADER ? ballot : -1;
     }
 
     @Override
-    public final boolean isRunning() {
-        return role == Role.ASKING || role == Role.CANDIDATE;
+    public final boolean isCandidate() {
+        return role == ReplicaRole.PRE_CANDIDATE || role == ReplicaRole.CANDIDATE;
     }
 
-    /** {@return what this member does} */
-    public final Role role() {
+    /** Returns the node's current role. */
+    public final ReplicaRole role() {
         return role;
     }
 
@@ -582,13 +605,13 @@ public abstract class ReplicatedLog implements Replica {
         return leader;
     }
 
-    /** {@return the index of the last entry that was executed here} */
-    public final long committed() {
-        return commit;
+    /** Returns the commit index. All entries up to it have been executed. */
+    public final long commitIndex() {
+        return commitIndex;
     }
 
-    /** {@return how many messages were damaged, of another group, or of an unknown type} */
-    public final long refused() {
-        return refused;
+    /** Returns the number of messages that were corrupt, from another cluster or of an unknown type. */
+    public final long invalidMessageCount() {
+        return invalidMessageCount;
     }
 }

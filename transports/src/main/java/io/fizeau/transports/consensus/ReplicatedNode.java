@@ -13,96 +13,101 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A node whose listeners are groups. Connections from here are ordinary ones, with a shorter longest message. */
+/**
+ * A transport node whose listeners are clusters. Its outbound connections are ordinary ones with a lower max message
+ * length.
+ */
 final class ReplicatedNode implements Node {
     final ReplicationLayer layer;
     final Settings settings;
-    final GroupSettings group;
-    final Guarantees promised;
-    final Node below;
+    final ClusterSettings clusterSettings;
+    final Guarantees guarantees;
+    final Node delegate;
     final NodeContext context;
-    private final List<Group> groups = new CopyOnWriteArrayList<>();
-    private @Nullable Members joined;
+    private final List<Cluster> clusters = new CopyOnWriteArrayList<>();
+    private @Nullable LocalClusterNodes joinedNodes;
     private volatile boolean isClosed;
 
     ReplicatedNode(
             final ReplicationLayer layer,
             final Settings settings,
-            final GroupSettings group,
-            final Guarantees promised,
-            final Node below,
+            final ClusterSettings clusterSettings,
+            final Guarantees guarantees,
+            final Node delegate,
             final NodeContext context) {
         this.layer = layer;
         this.settings = settings;
-        this.group = group;
-        this.promised = promised;
-        this.below = below;
+        this.clusterSettings = clusterSettings;
+        this.guarantees = guarantees;
+        this.delegate = delegate;
         this.context = context;
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final Group made = new Group(this, handler);
-        final Listener listener = made.listen(address);
-        groups.add(made);
+        final Cluster cluster = new Cluster(this, handler);
+        final Listener listener = cluster.listen(address);
+        clusters.add(cluster);
         return listener;
     }
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final int maxMessageBytes = group.maxCommandBytes();
+        final int maxMessageBytes = clusterSettings.maxCommandBytes();
         final LayeredConnection connection = new LayeredConnection(handler) {
             @Override
             public int maxMessageBytes() {
                 return maxMessageBytes;
             }
         };
-        connection.bind(below.connect(address, connection));
+        connection.bind(delegate.connect(address, connection));
         return connection;
     }
 
     /**
-     * Runs one member of a group whose clients are connected elsewhere.
+     * Runs one node of a cluster whose clients connect to another process.
      *
-     * @param storage its log, which this node closes.
-     * @param own where it listens.
-     * @param before where it finds each member before it.
-     * @return where the others find it.
+     * @param storage the node's log, which this node closes.
+     * @param localAddress the address to listen on.
+     * @param peerAddresses the addresses of the nodes with lower IDs.
+     * @return the actual listen address.
      */
-    Address join(final int self, final LogStorage storage, final Address own, final List<Address> before) {
-        final Members members = new Members(group, promised, below, context, null);
+    Address join(
+            final int self, final LogStorage storage, final Address localAddress, final List<Address> peerAddresses) {
+        final LocalClusterNodes localNodes =
+                new LocalClusterNodes(clusterSettings, guarantees, delegate, context, null);
         for (int other = 0; other < self; other++) {
-            members.introduce(self, other, before.get(other));
+            localNodes.setPeerAddress(self, other, peerAddresses.get(other));
         }
-        joined = members;
-        return members.start(layer, self, storage, own);
+        joinedNodes = localNodes;
+        return localNodes.start(layer, self, storage, localAddress);
     }
 
     @Override
     public int poll(final int limit) {
-        int work = below.poll(limit);
-        if (joined != null) {
-            joined.advance(System.nanoTime());
+        int workCount = delegate.poll(limit);
+        if (joinedNodes != null) {
+            joinedNodes.advance(System.nanoTime());
         }
-        for (int i = 0; i < groups.size() && !isClosed; i++) {
-            work += groups.get(i).advance(work > 0);
+        for (int i = 0; i < clusters.size() && !isClosed; i++) {
+            workCount += clusters.get(i).advance(workCount > 0);
         }
-        return work;
+        return workCount;
     }
 
-    /** {@return the groups that listen here, for tests} */
-    List<Group> groups() {
-        return groups;
+    /** Returns the listening clusters. Visible for testing. */
+    List<Cluster> clusters() {
+        return clusters;
     }
 
     @Override
     public void close() {
         isClosed = true;
-        groups.forEach(Group::end);
-        below.close();
-        groups.forEach(Group::close);
-        if (joined != null) {
-            joined.close();
+        clusters.forEach(Cluster::beginClose);
+        delegate.close();
+        clusters.forEach(Cluster::close);
+        if (joinedNodes != null) {
+            joinedNodes.close();
         }
     }
 }

@@ -1,15 +1,15 @@
 package io.fizeau.transports.consensus;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,58 +18,46 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The listening end is a group of members. A message reaches its handler when a majority of them holds it, so it outlives the loss of the
- * others. The members speak with each other over the same transport, and share the thread that polls the node. The connecting end is an
- * ordinary client.
+ * A layer that replaces the server with a replicated cluster. A message reaches the handler once a quorum has stored
+ * it, so it survives the loss of the other nodes. The nodes communicate over the same transport and share the polling
+ * thread. Clients are unchanged.
  *
- * <p>So {@code tcp-nio+raft} beside {@code tcp-nio} shows what agreement costs.
+ * <p>Comparing {@code tcp-nio+raft} with {@code tcp-nio} shows the cost of consensus.
  */
 public abstract class ReplicationLayer implements Layer {
-    static final Option<String> MEMBERS = Option.text(
-            "members",
-            "3",
-            "how many members the listening end has, 1 to 9; a majority decides. With process or 5:process, each has a process of its own");
-    static final Option<Storage> STORAGE = Option.choice(
-            "storage", Storage.class, Storage.MEMORY, "where members keep the log: memory, or a file that is flushed");
-    static final Option<Duration> TIMEOUT = Option.duration(
-            "timeout",
-            Duration.ofSeconds(1),
-            Duration.ofMillis(1),
-            Duration.ofMinutes(1),
-            "a member that hears no leader for so long runs for leader");
+    static final Option<String> NODES = Option.text(
+            "nodes", "3", "number of cluster nodes, 1 to 9; process or 5:process runs each in its own process");
+    static final Option<LogStorageMode> STORAGE = Option.choice(
+            "storage", LogStorageMode.class, LogStorageMode.MEMORY, "log storage: memory, or a file with fsync");
+    static final Option<Duration> ELECTION_TIMEOUT = Option.duration(
+            "electionTimeout", Duration.ofSeconds(1), Duration.ofMillis(1), Duration.ofMinutes(1), "election timeout");
 
-    static final Option<Integer> ELECTION =
-            Option.integer("election", 0, 0, 9, "how many members must vote for a leader; 0 for a majority");
-    static final Option<Integer> COMMIT =
-            Option.integer("commit", 0, 0, 9, "how many members must hold a message; 0 for a majority");
+    static final Option<Integer> ELECTION_QUORUM =
+            Option.integer("electionQuorum", 0, 0, 9, "election quorum; 0 for a majority");
+    static final Option<Integer> COMMIT_QUORUM =
+            Option.integer("commitQuorum", 0, 0, 9, "commit quorum; 0 for a majority");
 
-    private static final List<Option<?>> OPTIONS = List.of(MEMBERS, STORAGE, TIMEOUT, ELECTION, COMMIT);
+    private static final List<Option<?>> OPTIONS =
+            List.of(NODES, STORAGE, ELECTION_TIMEOUT, ELECTION_QUORUM, COMMIT_QUORUM);
     private static final String PROCESS = "process";
-    private static final Pattern MEMBERS_TEXT = Pattern.compile("([1-9])(:" + PROCESS + ")?");
+    private static final Pattern NODES_PATTERN = Pattern.compile("([1-9])(:" + PROCESS + ")?");
     private static final Set<String> NAMES = Set.of("raft", "multi-paxos", "copies", "microraft");
-    /** Each member keeps some thousand messages. */
-    private static final int LONGEST_BYTES = 16 << 10;
-
-    /** Where a member keeps its log. */
-    enum Storage {
-        MEMORY,
-        FILE
-    }
+    /** The message length cap, because each node retains thousands of messages. */
+    private static final int MAX_MESSAGE_BYTES = 16 << 10;
 
     private final String name;
     private final String description;
-    private final Opener opener;
+    private final ReplicaFactory replicaFactory;
 
-    /** Starts a member, or starts it again with what its storage has kept. */
-    interface Opener {
-        Replica open(Member member, long nowNs);
+    /** A factory that starts a replica, recovering its state from storage. */
+    interface ReplicaFactory {
+        Replica open(ClusterNode node, long nowNs);
     }
 
-    /** For the layers of this package. */
-    ReplicationLayer(final String name, final String description, final Opener opener) {
+    ReplicationLayer(final String name, final String description, final ReplicaFactory replicaFactory) {
         this.name = name;
         this.description = description;
-        this.opener = opener;
+        this.replicaFactory = replicaFactory;
     }
 
     @Override
@@ -82,22 +70,25 @@ public abstract class ReplicationLayer implements Layer {
         return description;
     }
 
-    final Replica open(final Member member, final long nowNs) {
-        return opener.open(member, nowNs);
+    final Replica open(final ClusterNode node, final long nowNs) {
+        return replicaFactory.open(node, nowNs);
     }
 
-    /** {@return what is promised besides the longest message} */
-    Guarantees adapt(final Guarantees below) {
-        return below;
+    /** Returns the layer's guarantees, apart from the max message length. */
+    Guarantees adaptGuarantees(final Guarantees underlying) {
+        return underlying;
     }
 
     /** Creates the memory reservation for the logs of one cluster. */
-    LogMemory newLogMemory(final GroupSettings settings) {
-        return new LogMemory.Ring(ReplicatedLog.KEPT_WINDOWS * settings.window());
+    LogMemory newLogMemory(final ClusterSettings settings) {
+        return new LogMemory.RingLogMemory(ReplicatedLog.RETAINED_WINDOWS * settings.window());
     }
 
-    /** {@return whether members keep a log that can be in a file, and have quorums that can be chosen} */
-    boolean isOwnProtocol() {
+    /**
+     * Returns whether this is the built-in Raft or Multi-Paxos, which support file storage, flexible quorums and child
+     * processes.
+     */
+    boolean isBuiltInConsensus() {
         return true;
     }
 
@@ -107,141 +98,140 @@ public abstract class ReplicationLayer implements Layer {
     }
 
     @Override
-    public final Guarantees guarantees(final Settings settings, final Guarantees below) {
-        if (!isOwnProtocol()
-                && (settings.get(STORAGE) != Storage.MEMORY || settings.get(ELECTION) + settings.get(COMMIT) > 0)) {
-            throw TransportException.badRequest("layer " + name()
-                    + " has neither storage=file nor election and commit: raft and multi-paxos have them");
+    public final Guarantees guarantees(final Settings settings, final Guarantees underlying) {
+        if (!isBuiltInConsensus()
+                && (settings.get(STORAGE) != LogStorageMode.MEMORY
+                        || settings.get(ELECTION_QUORUM) + settings.get(COMMIT_QUORUM) > 0)) {
+            throw TransportException.badRequest(
+                    "layer " + name() + " does not support storage=file, election or commit: use raft or multi-paxos");
         }
         for (final Guarantee needed : List.of(Guarantee.KEEPS_BOUNDARIES, Guarantee.DUPLEX)) {
-            if (!below.has(needed)) {
+            if (!underlying.has(needed)) {
                 throw TransportException.badRequest(
-                        "layer " + name() + " needs a transport that promises " + needed.label());
+                        "layer " + name() + " needs a transport that guarantees " + needed.label());
             }
         }
-        if (isEachInAProcess(settings) && !isOwnProtocol()) {
+        if (isProcessPerNode(settings) && !isBuiltInConsensus()) {
             throw TransportException.badRequest(
-                    "layer " + name() + " has no members=process: raft and multi-paxos have it");
+                    "layer " + name() + " does not support members=process: use raft or multi-paxos");
         }
-        if (isEachInAProcess(settings) && !below.has(Guarantee.CROSSES_PROCESSES)) {
+        if (isProcessPerNode(settings) && !underlying.has(Guarantee.CROSSES_PROCESSES)) {
             throw TransportException.badRequest(
-                    "members=process needs a transport that promises " + Guarantee.CROSSES_PROCESSES.label());
+                    "members=process needs a transport that guarantees " + Guarantee.CROSSES_PROCESSES.label());
         }
-        return adapt(below).withMaxMessageBytes(group(settings, below).maxCommandBytes());
+        return adaptGuarantees(underlying)
+                .withMaxMessageBytes(clusterSettings(settings, underlying).maxCommandBytes());
     }
 
     @Override
-    public final DrivingSupport driving(final Settings settings, final DrivingSupport below) {
-        return below.listening().contains(Driving.CALLER)
-                ? new DrivingSupport(EnumSet.of(Driving.CALLER), below.connecting())
-                : below;
+    public final ThreadingSupport threadingSupport(final Settings settings, final ThreadingSupport underlying) {
+        return underlying.server().contains(ThreadingMode.CALLER)
+                ? new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), underlying.client())
+                : underlying;
     }
 
     @Override
     public final Node wrap(
-            final Settings settings, final Guarantees promised, final Node below, final NodeContext context) {
-        return new ReplicatedNode(this, settings, group(settings, promised), promised, below, context);
+            final Settings settings, final Guarantees guarantees, final Node delegate, final NodeContext context) {
+        return new ReplicatedNode(this, settings, clusterSettings(settings, guarantees), guarantees, delegate, context);
     }
 
-    /** {@return whether a layer of this name makes a group} */
-    static boolean isNamed(final String name) {
+    /** Returns whether the name is that of a replication layer. */
+    static boolean isReplicationLayer(final String name) {
         return NAMES.contains(name);
     }
 
-    /** {@return whether the members but the first have processes of their own} */
-    static boolean isEachInAProcess(final Settings settings) {
-        return settings.get(MEMBERS).endsWith(PROCESS);
+    /** Returns whether all nodes except node 0 run in child processes. */
+    static boolean isProcessPerNode(final Settings settings) {
+        return settings.get(NODES).endsWith(PROCESS);
     }
 
-    private static int members(final Settings settings) {
-        final String text = settings.get(MEMBERS);
-        final Matcher matcher = MEMBERS_TEXT.matcher(text.equals(PROCESS) ? MEMBERS.defaultValue() : text);
+    private static int nodeCount(final Settings settings) {
+        final String text = settings.get(NODES);
+        final Matcher matcher = NODES_PATTERN.matcher(text.equals(PROCESS) ? NODES.defaultValue() : text);
         if (!matcher.matches()) {
             throw TransportException.badRequest(
-                    "option members=" + text + " is not allowed: it takes 1 to 9, process, or both, as 5:process");
+                    "option members=" + text + " is invalid: use 1 to 9, process, or both, as in 5:process");
         }
         return Integer.parseInt(matcher.group(1));
     }
 
-    private static GroupSettings group(final Settings settings, final Guarantees below) {
-        final long timeoutNs = settings.get(TIMEOUT).toNanos();
-        return GroupSettings.majority(
+    private static ClusterSettings clusterSettings(final Settings settings, final Guarantees underlying) {
+        final long timeoutNs = settings.get(ELECTION_TIMEOUT).toNanos();
+        return ClusterSettings.majority(
                         1,
-                        members(settings),
+                        nodeCount(settings),
                         timeoutNs,
-                        // Where nothing is lost, nothing needs to be sent again.
-                        below.has(Guarantee.RELIABLE)
+                        // A reliable transport needs no fast retransmission.
+                        underlying.has(Guarantee.RELIABLE)
                                 ? timeoutNs
                                 : Duration.ofMillis(1).toNanos(),
-                        Math.min(LONGEST_BYTES, below.maxMessageBytes()))
-                .withQuorums(settings.get(ELECTION), settings.get(COMMIT));
+                        Math.min(MAX_MESSAGE_BYTES, underlying.maxMessageBytes()))
+                .withQuorums(settings.get(ELECTION_QUORUM), settings.get(COMMIT_QUORUM));
     }
 
-    /** {@link Raft}. */
-    public static final class OfRaft extends ReplicationLayer {
-        /** Found by the service loader. */
-        public OfRaft() {
-            super(
-                    "raft",
-                    "a group listens, and delivers what a majority holds; the leader is elected by Raft",
-                    Raft::new);
+    /** The {@code raft} layer, backed by {@link Raft}. */
+    public static final class RaftLayer extends ReplicationLayer {
+        /** For the service loader. */
+        public RaftLayer() {
+            super("raft", "replicated server: delivers a message once Raft has committed it", Raft::new);
         }
     }
 
-    /** {@link MultiPaxos}. */
-    public static final class OfMultiPaxos extends ReplicationLayer {
-        /** Found by the service loader. */
-        public OfMultiPaxos() {
+    /** The {@code multi-paxos} layer, backed by {@link MultiPaxos}. */
+    public static final class MultiPaxosLayer extends ReplicationLayer {
+        /** For the service loader. */
+        public MultiPaxosLayer() {
             super(
                     "multi-paxos",
-                    "a group listens, and delivers what a majority holds; the leader is elected by Multi-Paxos",
+                    "replicated server: delivers a message once Multi-Paxos has committed it",
                     MultiPaxos::new);
         }
     }
 
-    /** {@link PlainCopies}. */
-    public static final class OfPlainCopies extends ReplicationLayer {
-        /** Found by the service loader. */
-        public OfPlainCopies() {
+    /** The {@code copies} layer, backed by {@link BaselineReplica}. */
+    public static final class BaselineReplicationLayer extends ReplicationLayer {
+        /** For the service loader. */
+        public BaselineReplicationLayer() {
             super(
                     "copies",
-                    "the messages of a group without its protocol: the baseline for raft and multi-paxos",
-                    (member, nowNs) -> new PlainCopies(member));
+                    "quorum replication without a consensus protocol: the baseline for raft and multi-paxos",
+                    (node, nowNs) -> new BaselineReplica(node));
         }
 
         @Override
-        LogMemory newLogMemory(final GroupSettings settings) {
-            return new LogMemory.Ring(settings.window());
+        LogMemory newLogMemory(final ClusterSettings settings) {
+            return new LogMemory.RingLogMemory(settings.window());
         }
 
         @Override
-        boolean isOwnProtocol() {
+        boolean isBuiltInConsensus() {
             return false;
         }
     }
 
-    /** {@link MicroRaft}. */
-    public static final class OfMicroRaft extends ReplicationLayer {
-        /** Found by the service loader. */
-        public OfMicroRaft() {
+    /** The {@code microraft} layer, backed by {@link MicroRaftReplica}. */
+    public static final class MicroRaftLayer extends ReplicationLayer {
+        /** For the service loader. */
+        public MicroRaftLayer() {
             super(
                     "microraft",
-                    "a group listens, which is run by the library MicroRaft, for comparison with raft",
-                    MicroRaft::new);
+                    "replicated server using the MicroRaftReplica library, for comparison with raft",
+                    MicroRaftReplica::new);
         }
 
         @Override
-        LogMemory newLogMemory(final GroupSettings settings) {
-            return new LogMemory.Compacted();
+        LogMemory newLogMemory(final ClusterSettings settings) {
+            return new LogMemory.CompactedLogMemory();
         }
 
         @Override
-        Guarantees adapt(final Guarantees below) {
-            return below.with(Guarantee.ALLOCATES);
+        Guarantees adaptGuarantees(final Guarantees underlying) {
+            return underlying.with(Guarantee.ALLOCATES);
         }
 
         @Override
-        boolean isOwnProtocol() {
+        boolean isBuiltInConsensus() {
             return false;
         }
     }

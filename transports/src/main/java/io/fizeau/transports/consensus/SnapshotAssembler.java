@@ -10,14 +10,15 @@ final class SnapshotAssembler {
     private int length;
 
     /** Appends a chunk if it is the next one, and returns the bytes received so far. A chunk of another snapshot resets the buffer. */
-    int add(final Packet chunk) {
+    int add(final ConsensusPacket chunk) {
         if (chunk.last() != index) {
             index = chunk.last();
             length = 0;
         }
         if (chunk.first() == length) {
-            state.putBytes(length, chunk.bytes, Packet.BODY, chunk.length - Packet.BODY);
-            length += chunk.length - Packet.BODY;
+            state.putBytes(
+                    length, chunk.bytes, ConsensusPacket.HEADER_BYTES, chunk.length - ConsensusPacket.HEADER_BYTES);
+            length += chunk.length - ConsensusPacket.HEADER_BYTES;
         }
         return length;
     }

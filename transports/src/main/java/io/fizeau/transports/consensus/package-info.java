@@ -1,4 +1,4 @@
-/** A replicated log over any transport, with Raft and Multi-Paxos as its two ways to elect a leader. */
+/** A replicated log over any transport, with Raft or Multi-Paxos. */
 @NullMarked
 package io.fizeau.transports.consensus;
 

@@ -3,74 +3,65 @@ package io.fizeau.transports.framing;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.transports.framing.StreamFraming.MessageReader;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads messages that have their lengths before them, after an introduction. Not thread-safe: it belongs to the thread that delivers. */
+/** Decodes length-prefixed messages after an optional connection preface. Confined to the delivering thread. */
 public final class FrameReader implements MessageReader {
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_PREFACE = {};
 
     private final Connection connection;
     private final ConnectionHandler handler;
-    private final Lifecycle life;
+    private final ConnectionLifecycle lifecycle;
     private final int maxMessageBytes;
-    private final byte[] expected;
-    private boolean awaitsIntroduction;
-    private Outcome outcome = Outcome.INCOMPLETE;
+    private final byte[] expectedPreface;
+    private boolean awaitsPreface;
+    private ReadResult outcome = ReadResult.INCOMPLETE;
 
     /**
-     * Creates a reader that expects no introduction.
+     * Creates a reader that expects no preface.
      *
-     * @param connection what the handler is called with.
-     * @param handler gets the messages.
-     * @param life tells whether the connection still is open.
-     * @param maxMessageBytes the longest message to believe in.
+     * @param connection the connection passed to the handler.
+     * @param handler receives the messages.
+     * @param lifecycle the connection's lifecycle.
+     * @param maxMessageBytes the max valid message length.
      */
     public FrameReader(
             final Connection connection,
             final ConnectionHandler handler,
-            final Lifecycle life,
+            final ConnectionLifecycle lifecycle,
             final int maxMessageBytes) {
-        this(connection, handler, life, maxMessageBytes, NOTHING);
+        this(connection, handler, lifecycle, maxMessageBytes, NO_PREFACE);
     }
 
-    /**
-     * Creates a reader.
-     *
-     * @param connection what the handler is called with.
-     * @param handler gets the messages.
-     * @param life tells whether the connection still is open.
-     * @param maxMessageBytes the longest message to believe in.
-     * @param expected the introduction that the peer has to send; empty for none.
-     */
+    /** Creates a reader that first expects the given preface, or none if it is empty. */
     FrameReader(
             final Connection connection,
             final ConnectionHandler handler,
-            final Lifecycle life,
+            final ConnectionLifecycle lifecycle,
             final int maxMessageBytes,
-            final byte[] expected) {
+            final byte[] expectedPreface) {
         this.connection = connection;
         this.handler = handler;
-        this.life = life;
+        this.lifecycle = lifecycle;
         this.maxMessageBytes = maxMessageBytes;
-        this.expected = expected;
-        this.awaitsIntroduction = expected.length > 0;
+        this.expectedPreface = expectedPreface;
+        this.awaitsPreface = expectedPreface.length > 0;
     }
 
     @Override
-    public boolean awaitsIntroduction() {
-        return awaitsIntroduction;
+    public boolean awaitsPreface() {
+        return awaitsPreface;
     }
 
     @Override
-    public Framing.Introduction introduce(final ReceiveBuffer in) {
-        final Framing.Introduction found = Framing.check(in, expected);
-        if (found == Framing.Introduction.VALID) {
-            awaitsIntroduction = false;
+    public PrefaceStatus readPreface(final ReceiveBuffer in) {
+        final PrefaceStatus status = Framing.checkPreface(in, expectedPreface);
+        if (status == PrefaceStatus.VALID) {
+            awaitsPreface = false;
         }
-        return found;
+        return status;
     }
 
     @Override
@@ -79,45 +70,44 @@ public final class FrameReader implements MessageReader {
         final int end = in.position() + in.available();
         int position = in.position();
         int delivered = 0;
-        Outcome ending = Outcome.LIMIT;
+        ReadResult result = ReadResult.LIMIT_REACHED;
         while (delivered < limit) {
             final int bodyBytes = end - position - Framing.HEADER_BYTES;
             if (bodyBytes < 0) {
-                ending = Outcome.INCOMPLETE;
+                result = ReadResult.INCOMPLETE;
                 break;
             }
             final int length = buffer.getInt(position, ByteOrder.LITTLE_ENDIAN);
             if (length > bodyBytes || length < 0 || length > maxMessageBytes) {
-                ending = length < 0 || length > maxMessageBytes ? Outcome.GARBAGE : Outcome.INCOMPLETE;
+                result = length < 0 || length > maxMessageBytes ? ReadResult.MALFORMED : ReadResult.INCOMPLETE;
                 break;
             }
             final int offset = position + Framing.HEADER_BYTES;
             if (handler.onMessage(connection, buffer, offset, length) != Delivery.CONSUMED) {
-                ending = Outcome.RETRY;
+                result = ReadResult.RETRY;
                 break;
             }
             position = offset + length;
             delivered++;
-            if (!life.isOpen()) {
-                ending = Outcome.CLOSED;
+            if (!lifecycle.isOpen()) {
+                result = ReadResult.CLOSED;
                 break;
             }
         }
         in.position(position);
-        outcome = ending;
+        outcome = result;
         return delivered;
     }
 
     @Override
-    public Outcome outcome() {
+    public ReadResult lastResult() {
         return outcome;
     }
 
     /**
-     * How long the first frame that waits is, header included, as far as is known.
+     * Returns the length of the next frame including its header, or the header length while the header is incomplete.
      *
-     * @param in what has come, starting with a length that {@link #deliver} has not found to be garbage.
-     * @return its length in bytes; that of a header while not even that is complete.
+     * @param in the received bytes, starting with a length prefix that {@link #deliver} has not rejected.
      */
     public static int frameBytes(final ReceiveBuffer in) {
         return in.available() < Framing.HEADER_BYTES
@@ -125,14 +115,16 @@ public final class FrameReader implements MessageReader {
                 : Framing.HEADER_BYTES + in.view().getInt(in.position(), ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** A peer that has half-closed its connection awaits the answers to its last messages. */
+    /**
+     * Returns true, because a peer that has half-closed the connection still expects responses to its last messages.
+     */
     @Override
-    public boolean answersAfterTheEnd() {
+    public boolean supportsHalfClose() {
         return true;
     }
 
     @Override
-    public int wantedBytes(final ReceiveBuffer in) {
-        return awaitsIntroduction ? expected.length : frameBytes(in);
+    public int requiredBytes(final ReceiveBuffer in) {
+        return awaitsPreface ? expectedPreface.length : frameBytes(in);
     }
 }

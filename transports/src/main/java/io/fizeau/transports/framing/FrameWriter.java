@@ -1,90 +1,77 @@
 package io.fizeau.transports.framing;
 
-import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.transports.framing.StreamFraming.MessageWriter;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /**
- * Gathers messages with their lengths, and keeps what could not be written yet. Starts small and grows up to its limit, so that a
- * connection that sends short messages holds little memory. Not thread-safe: it belongs to whoever sends.
+ * Batches length-prefixed messages and buffers unwritten bytes. The buffer starts small and grows up to the batch size,
+ * so connections with short messages use little memory. Confined to the sending thread.
  */
-public final class FrameWriter extends GrowingMemory implements MessageWriter {
-    private static final int FIRST_BYTES = 4 << 10;
+public final class FrameWriter extends GrowableBuffer implements MessageWriter {
+    private static final int INITIAL_CAPACITY_BYTES = 4 << 10;
 
-    private final int gatherBytes;
+    private final int batchBytes;
     private final int headerBytes;
     private int head;
     private int tail;
 
-    private FrameWriter(final boolean isDirect, final int gatherBytes, final int headerBytes) {
+    private FrameWriter(final boolean isDirect, final int batchBytes, final int headerBytes) {
         super(isDirect, 0);
         this.headerBytes = headerBytes;
-        this.gatherBytes = gatherBytes;
+        this.batchBytes = batchBytes;
     }
 
     /**
-     * A writer that gathers outside the heap, for channels. It allocates nothing before the first message.
+     * Creates an off-heap writer for channels. The buffer is allocated on first use.
      *
-     * @param gatherBytes how far its buffer grows before it asks to be written out; a single frame may be longer.
-     * @return an empty writer.
+     * @param batchBytes the size at which the buffer must be written out; a single frame may be longer.
      */
-    public static FrameWriter direct(final int gatherBytes) {
-        return new FrameWriter(true, gatherBytes, Framing.HEADER_BYTES);
+    public static FrameWriter direct(final int batchBytes) {
+        return new FrameWriter(true, batchBytes, Framing.HEADER_BYTES);
     }
 
     /**
-     * A writer that gathers in a byte array, for streams. It allocates nothing before the first message.
+     * Creates a heap writer for streams. The buffer is allocated on first use.
      *
-     * @param gatherBytes how far its buffer grows before it asks to be written out; a single frame may be longer.
-     * @return an empty writer.
+     * @param batchBytes the size at which the buffer must be written out; a single frame may be longer.
      */
-    public static FrameWriter onHeap(final int gatherBytes) {
-        return new FrameWriter(false, gatherBytes, Framing.HEADER_BYTES);
+    public static FrameWriter onHeap(final int batchBytes) {
+        return new FrameWriter(false, batchBytes, Framing.HEADER_BYTES);
     }
 
-    /**
-     * The same without a length before each message: nothing but its bytes goes out.
-     *
-     * @return an empty writer, with the same kind of buffer and limit.
-     */
+    /** Returns a new writer with the same buffer type and batch size that writes no length prefixes. */
     public FrameWriter unframed() {
-        return new FrameWriter(isDirect, gatherBytes, 0);
+        return new FrameWriter(isDirect, batchBytes, 0);
     }
 
     /**
-     * Counts what it grows by in a budget of this process. It then has to be closed, and {@link #grow} also returns false when the
-     * budget has no room.
-     *
-     * @return this writer.
+     * Charges buffer growth to the process-wide memory budget and returns this writer. The writer must then be closed,
+     * and {@link #grow} also returns false when the budget is exhausted.
      */
     public FrameWriter budgeted() {
-        count();
+        enableBudget();
         return this;
     }
 
     @Override
     public boolean append(final DirectBuffer source, final int offset, final int length) {
         final int start = tail;
-        final int body = start + headerBytes;
-        if (capacity - body < length) {
+        final int bodyOffset = start + headerBytes;
+        if (capacity - bodyOffset < length) {
             return false;
         }
         if (headerBytes > 0) {
             view.putInt(start, length, ByteOrder.LITTLE_ENDIAN);
         }
-        view.putBytes(body, source, offset, length);
-        tail = body + length;
+        view.putBytes(bodyOffset, source, offset, length);
+        tail = bodyOffset + length;
         return true;
     }
 
-    /**
-     * Puts plain bytes behind what waits: an introduction.
-     *
-     * @param source the bytes.
-     */
+    /** Appends bytes without a length prefix, such as the connection preface. */
     public void appendRaw(final byte[] source) {
         reserve(source.length);
         view.putBytes(tail, source);
@@ -94,11 +81,11 @@ public final class FrameWriter extends GrowingMemory implements MessageWriter {
     @Override
     public boolean grow(final int length) {
         final int frameBytes = headerBytes + length;
-        if (capacity - tail < frameBytes && (isEmpty() || tail + frameBytes <= gatherBytes)) {
+        if (capacity - tail < frameBytes && (isEmpty() || tail + frameBytes <= batchBytes)) {
             try {
                 reserve(frameBytes);
-            } catch (final MemoryBudget.ExceededException e) {
-                return false; // others may give some back
+            } catch (final MemoryBudgetExceededException e) {
+                return false; // other connections may release memory later
             }
         }
         return capacity - tail >= frameBytes;
@@ -114,11 +101,7 @@ public final class FrameWriter extends GrowingMemory implements MessageWriter {
         return bytes.limit(tail).position(head);
     }
 
-    /**
-     * Where what waits starts, in the array of {@link #unwritten()} on the heap.
-     *
-     * @return an index.
-     */
+    /** Returns the offset of the unwritten bytes in the backing array of {@link #unwritten()}, for a heap writer. */
     public int unwrittenOffset() {
         return head;
     }
@@ -129,7 +112,7 @@ public final class FrameWriter extends GrowingMemory implements MessageWriter {
     }
 
     @Override
-    public boolean written(final int count) {
+    public boolean onWritten(final int count) {
         head += count;
         if (head == tail) {
             clear();
@@ -142,16 +125,17 @@ public final class FrameWriter extends GrowingMemory implements MessageWriter {
     public void clear() {
         head = 0;
         tail = 0;
-        spare();
+        shrinkIfWorthwhile();
     }
 
-    private void reserve(final int moreBytes) {
-        if (capacity - tail >= moreBytes) {
+    private void reserve(final int additionalBytes) {
+        if (capacity - tail >= additionalBytes) {
             return;
         }
-        final int needed = Math.max(FIRST_BYTES, Math.max(tail + moreBytes, 2 * capacity));
-        final int wanted = tail + moreBytes <= gatherBytes ? Math.min(needed, gatherBytes) : needed;
-        final int grownBytes = wanted == gatherBytes ? wanted : BitUtil.findNextPositivePowerOfTwo(wanted);
+        final int needed = Math.max(INITIAL_CAPACITY_BYTES, Math.max(tail + additionalBytes, 2 * capacity));
+        final int targetBytes = tail + additionalBytes <= batchBytes ? Math.min(needed, batchBytes) : needed;
+        final int grownBytes =
+                targetBytes == batchBytes ? targetBytes : BitUtil.findNextPositivePowerOfTwo(targetBytes);
         final ByteBuffer grown = allocate(grownBytes);
         view.getBytes(0, grown, 0, tail);
         replace(grown);

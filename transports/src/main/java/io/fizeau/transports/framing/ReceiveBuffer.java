@@ -1,17 +1,16 @@
 package io.fizeau.transports.framing;
 
-import io.fizeau.core.memory.MemoryBudget;
 import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Bytes that have come and were not consumed yet: between a position and a limit, in one piece. Grows when told to, and
- * shrinks only by {@link #release()}. Not thread-safe: it belongs to the thread that delivers.
+ * A contiguous buffer of received but unconsumed bytes, between a position and a limit. It grows on request and shrinks
+ * in {@link #release()} and {@link #shrinkIfEmpty()}. Confined to the delivering thread.
  */
-public final class ReceiveBuffer extends GrowingMemory {
-    /** A read is worth its system call with an eighth of the buffer free; with less the buffer grows first. */
-    private static final int WORTHWHILE_SHIFT = 3;
+public final class ReceiveBuffer extends GrowableBuffer {
+    /** A read is worth its system call if an eighth of the buffer is free. With less, the buffer grows first. */
+    private static final int MIN_FREE_FRACTION_SHIFT = 3;
 
     private int position;
     private int limit;
@@ -21,127 +20,112 @@ public final class ReceiveBuffer extends GrowingMemory {
     }
 
     /**
-     * A buffer outside the heap, for channels.
+     * Creates an off-heap buffer for channels.
      *
-     * @param capacityBytes its first capacity; 0 to allocate nothing until it is needed.
-     * @return an empty buffer.
+     * @param capacityBytes the initial capacity; 0 to allocate lazily.
      */
     public static ReceiveBuffer direct(final int capacityBytes) {
         return new ReceiveBuffer(true, capacityBytes);
     }
 
     /**
-     * A buffer over a byte array, for streams.
+     * Creates a heap buffer for streams.
      *
-     * @param capacityBytes its first capacity.
-     * @return an empty buffer.
+     * @param capacityBytes the initial capacity.
      */
     public static ReceiveBuffer onHeap(final int capacityBytes) {
         return new ReceiveBuffer(false, capacityBytes);
     }
 
     /**
-     * Counts what it grows by in a budget of this process. It then has to be closed, and growing may throw a
-     * {@link MemoryBudget.ExceededException}, which leaves it as it was.
-     *
-     * @return this buffer.
+     * Charges growth to the process-wide memory budget and returns this buffer. The buffer must then be closed. Growth
+     * may throw {@link io.fizeau.core.memory.MemoryBudgetExceededException}, which leaves the buffer unchanged.
      */
     public ReceiveBuffer budgeted() {
-        count();
+        enableBudget();
         return this;
     }
 
-    /**
-     * How many bytes wait.
-     *
-     * @return 0 or more.
-     */
+    /** Returns the number of readable bytes. */
     public int available() {
         return limit - position;
     }
 
-    /**
-     * How many bytes it can hold without growing.
-     *
-     * @return its capacity in bytes.
-     */
+    /** Returns the current capacity in bytes. */
     public int capacity() {
         return capacity;
     }
 
-    /** Forgets what waits. */
+    /** Discards the readable bytes. */
     public void clear() {
         position = 0;
         limit = 0;
     }
 
-    /** Forgets what waits, and gives back the memory. */
+    /** Discards the readable bytes and releases the memory. */
     public void release() {
-        drop();
+        discardBuffers();
         clear();
     }
 
     /**
-     * Lets others have its memory while nothing waits, if it has grown much or memory is scarce: what comes next is read into the little
-     * that it had before. Does nothing without a budget.
+     * Reverts to the small idle buffer if this buffer is empty, and is large or memory is scarce. Does not shrink
+     * without a budget.
      */
-    public void rest() {
+    public void shrinkIfEmpty() {
         if (position == limit) {
             clear();
-            spare();
+            shrinkIfWorthwhile();
         }
     }
 
     /**
-     * Makes room behind what waits: moves it to the front if that suffices, else grows to the next power of two.
-     *
-     * @param moreBytes for how many bytes there has to be room.
+     * Ensures that the given number of bytes is writable, by compacting if that suffices and otherwise by growing to
+     * the next power of two.
      */
-    public void makeRoom(final int moreBytes) {
-        makeRoom(moreBytes, Integer.MAX_VALUE);
+    public void ensureWritable(final int additionalBytes) {
+        ensureWritable(additionalBytes, Integer.MAX_VALUE);
     }
 
     /**
-     * The same for who knows how much will wait at the most: grows no further than that, unless what waits is more already.
-     *
-     * @param moreBytes for how many bytes there has to be room.
-     * @param mostBytes how many bytes will wait at the most.
+     * Ensures that the given number of bytes is writable, but grows beyond {@code maxCapacityBytes} only as far as
+     * necessary.
      */
-    public void makeRoom(final int moreBytes, final int mostBytes) {
+    public void ensureWritable(final int additionalBytes, final int maxCapacityBytes) {
         final int available = limit - position;
         if (available == 0) {
             position = 0;
             limit = 0;
         }
-        if (capacity - limit >= moreBytes) {
+        if (capacity - limit >= additionalBytes) {
             return;
         }
-        if (capacity - available >= moreBytes) {
+        if (capacity - available >= additionalBytes) {
             view.putBytes(0, view, position, available);
             position = 0;
             limit = available;
         } else {
-            final int needed = Math.addExact(available, moreBytes);
-            grow(Math.max(needed, Math.min(mostBytes, BitUtil.findNextPositivePowerOfTwo(needed))));
+            final int needed = Math.addExact(available, additionalBytes);
+            grow(Math.max(needed, Math.min(maxCapacityBytes, BitUtil.findNextPositivePowerOfTwo(needed))));
         }
     }
 
     /**
-     * Makes room behind what waits for a part of what is announced: for all of it if it fits, else for what can be had by growing to
-     * twice what waits at the most. So what a buffer holds goes by what has come, whatever a peer says that it will send.
+     * Makes some or all of an announced length writable, growing to at most twice the readable bytes. Memory use thus
+     * follows the bytes actually received, not the length that a peer claims.
      *
-     * @param moreBytes how many bytes are still to come, at least 1; there is room for at least one of them afterwards.
+     * @param additionalBytes the number of outstanding bytes, at least 1. At least one byte is writable afterwards.
      */
-    public void makeRoomTowards(final int moreBytes) {
+    public void growTowards(final int additionalBytes) {
         final int available = limit - position;
         final int free = capacity - available;
-        if (free >= moreBytes) {
-            makeRoom(moreBytes);
-        } else if (free > capacity >> WORTHWHILE_SHIFT) {
-            makeRoom(free);
+        if (free >= additionalBytes) {
+            ensureWritable(additionalBytes);
+        } else if (free > capacity >> MIN_FREE_FRACTION_SHIFT) {
+            ensureWritable(free);
         } else {
-            final int whole = BitUtil.findNextPositivePowerOfTwo(Math.addExact(available, moreBytes));
-            grow(Math.min(whole, Math.max(2 * available, 1)));
+            final int fullCapacity = BitUtil.findNextPositivePowerOfTwo(Math.addExact(available, additionalBytes));
+            grow(Math.min(fullCapacity, Math.max(2 * available, 1)));
         }
     }
 
@@ -155,111 +139,81 @@ public final class ReceiveBuffer extends GrowingMemory {
     }
 
     /**
-     * The room behind what waits, for a channel to read into. Tell {@link #filled(int)} how much came.
-     *
-     * @return the same buffer each time, its position and limit around the room.
+     * Returns the backing buffer, positioned at the writable region, for a channel read. Call {@link #advanceWriterIndex(int)}
+     * afterwards.
      */
-    public ByteBuffer room() {
+    public ByteBuffer writableBuffer() {
         return bytes.limit(capacity).position(limit);
     }
 
-    /**
-     * The array behind a buffer on the heap, for a stream to read into at {@link #end()}.
-     *
-     * @return the array.
-     */
+    /** Returns the backing array of a heap buffer, for a stream read at {@link #writerIndex()}. */
     @SuppressWarnings("ByteBufferBackingArray") // allocated here, so its array starts at 0
     public byte[] array() {
         return bytes.array();
     }
 
-    /**
-     * Where the room starts.
-     *
-     * @return an index into {@link #array()}.
-     */
-    public int end() {
+    /** Returns the start of the writable region in {@link #array()}. */
+    public int writerIndex() {
         return limit;
     }
 
-    /**
-     * Tells that bytes were read into the room.
-     *
-     * @param count how many.
-     */
-    public void filled(final int count) {
+    /** Makes bytes that were written to the writable region readable. */
+    public void advanceWriterIndex(final int count) {
         limit += count;
     }
 
-    /**
-     * Empties it and leaves room at the front, to be filled by {@link #fillFront} once something was read behind it.
-     *
-     * @param frontBytes how much room.
-     */
-    public void clearBehind(final int frontBytes) {
-        position = frontBytes;
-        limit = frontBytes;
+    /** Clears the buffer and reserves headroom for a later {@link #prependFrom}. */
+    public void clearWithHeadroom(final int headroomBytes) {
+        position = headroomBytes;
+        limit = headroomBytes;
     }
 
     /**
-     * Puts what waits in another buffer into the room that {@link #clearBehind} left for it.
+     * Moves the readable bytes of another buffer into the headroom reserved by {@link #clearWithHeadroom}.
      *
-     * @param from the other buffer, with as many bytes as there is room; empty afterwards.
+     * @param source a buffer with exactly as many readable bytes as the headroom; empty afterwards.
      */
-    public void fillFront(final ReceiveBuffer from) {
-        final int count = from.available();
+    public void prependFrom(final ReceiveBuffer source) {
+        final int count = source.available();
         position -= count;
-        view.putBytes(position, from.view, from.position, count);
-        from.clear();
+        view.putBytes(position, source.view, source.position, count);
+        source.clear();
     }
 
-    /**
-     * Moves what waits in another buffer behind what waits here.
-     *
-     * @param from the other buffer, empty afterwards.
-     */
-    public void take(final ReceiveBuffer from) {
-        final int count = from.available();
-        makeRoom(count);
-        view.putBytes(limit, from.view, from.position, count);
+    /** Appends the readable bytes of another buffer and clears that buffer. */
+    public void appendFrom(final ReceiveBuffer source) {
+        final int count = source.available();
+        ensureWritable(count);
+        view.putBytes(limit, source.view, source.position, count);
         limit += count;
-        from.clear();
+        source.clear();
     }
 
-    /**
-     * Takes the first bytes out.
-     *
-     * @param target where to; as many bytes are taken as it is long, and they must be there.
-     */
+    /** Consumes {@code target.length} bytes, which must be available. */
     public void read(final byte[] target) {
         view.getBytes(position, target);
         position += target.length;
     }
 
     /**
-     * Looks at a byte without taking it out.
+     * Returns a readable byte without consuming it.
      *
-     * @param index from 0, less than {@link #available()}.
-     * @return the byte.
+     * @param index relative to the position; less than {@link #available()}.
      */
     public byte peek(final int index) {
         return view.getByte(position + index);
     }
 
     /**
-     * Takes bytes out and forgets them.
+     * Consumes and discards bytes.
      *
-     * @param count how many, no more than wait.
+     * @param count at most {@link #available()}.
      */
     public void skip(final int count) {
         position += count;
     }
 
-    /**
-     * Where what waits starts.
-     *
-     * @return an index into {@link #view()}.
-     */
+    /** Returns the index of the first readable byte in {@link #view()}. */
     public int position() {
         return position;
     }
@@ -268,11 +222,7 @@ public final class ReceiveBuffer extends GrowingMemory {
         position = newPosition;
     }
 
-    /**
-     * All of its bytes, what waits and the rest.
-     *
-     * @return the same view each time, until the buffer grows; not to be written to.
-     */
+    /** Returns a view of the whole buffer. It must not be written to, and its contents move when the buffer grows. */
     public UnsafeBuffer view() {
         return view;
     }

@@ -3,75 +3,74 @@ package io.fizeau.transports.framing;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.transports.framing.StreamFraming.MessageReader;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 
 /**
- * Nothing but the bytes: what one read brings is one message, whatever the peer sent it as. Any program that opens a socket can
- * be the peer.
+ * A raw byte stream without framing: each read is delivered as one message, regardless of how the peer sent it. The
+ * peer can be any socket program.
  *
- * @param maxMessageBytes the most that is delivered in one piece.
- * @param gathersBytes how much a sender gathers before it writes, or 0.
+ * @param maxMessageBytes the max length of one delivered chunk.
+ * @param batchBytes the batch size, or 0 for no batching.
  */
-public record Unframed(int maxMessageBytes, int gathersBytes) implements StreamFraming {
+public record Unframed(int maxMessageBytes, int batchBytes) implements StreamFraming {
     @Override
-    public Halves halves(
+    public MessageCodec newCodec(
             final Connection connection,
             final ConnectionHandler handler,
-            final Lifecycle life,
+            final ConnectionLifecycle lifecycle,
             final boolean isAccepted) {
-        return new Halves(
-                new PieceReader(connection, handler, life, maxMessageBytes),
-                FrameWriter.direct(gathersBytes).unframed().budgeted());
+        return new MessageCodec(
+                new ChunkReader(connection, handler, lifecycle, maxMessageBytes),
+                FrameWriter.direct(batchBytes).unframed().budgeted());
     }
 
-    /** Delivers whatever has come, in pieces no longer than a message may be. */
-    private static final class PieceReader implements MessageReader {
+    /** Delivers the received bytes in chunks of at most the max message length. */
+    private static final class ChunkReader implements MessageReader {
         private final Connection connection;
         private final ConnectionHandler handler;
-        private final Lifecycle life;
+        private final ConnectionLifecycle lifecycle;
         private final int maxMessageBytes;
-        private Outcome outcome = Outcome.INCOMPLETE;
+        private ReadResult outcome = ReadResult.INCOMPLETE;
 
-        PieceReader(
+        ChunkReader(
                 final Connection connection,
                 final ConnectionHandler handler,
-                final Lifecycle life,
+                final ConnectionLifecycle lifecycle,
                 final int maxMessageBytes) {
             this.connection = connection;
             this.handler = handler;
-            this.life = life;
+            this.lifecycle = lifecycle;
             this.maxMessageBytes = maxMessageBytes;
         }
 
         @Override
-        public boolean awaitsIntroduction() {
+        public boolean awaitsPreface() {
             return false;
         }
 
         @Override
-        public Framing.Introduction introduce(final ReceiveBuffer in) {
-            return Framing.Introduction.VALID;
+        public PrefaceStatus readPreface(final ReceiveBuffer in) {
+            return PrefaceStatus.VALID;
         }
 
         @Override
         public int deliver(final ReceiveBuffer in, final int limit) {
             int delivered = 0;
-            outcome = Outcome.LIMIT;
+            outcome = ReadResult.LIMIT_REACHED;
             while (delivered < limit) {
                 final int length = Math.min(in.available(), maxMessageBytes);
                 if (length == 0) {
-                    outcome = Outcome.INCOMPLETE;
+                    outcome = ReadResult.INCOMPLETE;
                     break;
                 }
                 if (handler.onMessage(connection, in.view(), in.position(), length) != Delivery.CONSUMED) {
-                    outcome = Outcome.RETRY;
+                    outcome = ReadResult.RETRY;
                     break;
                 }
                 in.skip(length);
                 delivered++;
-                if (!life.isOpen()) {
-                    outcome = Outcome.CLOSED;
+                if (!lifecycle.isOpen()) {
+                    outcome = ReadResult.CLOSED;
                     break;
                 }
             }
@@ -79,18 +78,18 @@ public record Unframed(int maxMessageBytes, int gathersBytes) implements StreamF
         }
 
         @Override
-        public Outcome outcome() {
+        public ReadResult lastResult() {
             return outcome;
         }
 
         @Override
-        public int wantedBytes(final ReceiveBuffer in) {
+        public int requiredBytes(final ReceiveBuffer in) {
             return 1;
         }
 
-        /** Programs that send a file and then shut their side down are what it is for. */
+        /** Returns true, to support peers that send a file and then half-close. */
         @Override
-        public boolean answersAfterTheEnd() {
+        public boolean supportsHalfClose() {
             return true;
         }
     }

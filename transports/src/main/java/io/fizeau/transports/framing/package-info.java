@@ -1,4 +1,4 @@
-/** Message boundaries over byte streams, and the buffers for them with their common limit of memory. */
+/** Message framing over byte streams, and buffers that share a memory budget. */
 @NullMarked
 package io.fizeau.transports.framing;
 

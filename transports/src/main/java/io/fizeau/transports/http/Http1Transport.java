@@ -1,33 +1,36 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.DrivingChoice;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.settings.ThreadingChoice;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.nio.NioStack.Wait;
+import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.transports.nio.NioWaitStrategy;
 
 /**
- * Messages in the bodies of HTTP/1.1 requests and answers: Jetty listens, the JDK's client or a plain one connects. The ends take turns;
- * see {@link io.fizeau.transports.http.Protocol}.
+ * Carries messages in HTTP/1.1 request and response bodies, with a Jetty server and either the JDK client or a minimal
+ * NIO client. Each session has one request in flight; see {@link io.fizeau.transports.http.HttpSessionProtocol}.
  *
- * <p>The JDK's client: one thread polls, and another one may send. The plain one: as {@code tcp-nio}.
+ * <p>With the JDK client, one thread polls and another may send. The plain client has the threading of {@code tcp-nio}.
  */
 public final class Http1Transport extends HttpTransport {
-    /** Whose client connects. */
-    static final Option<Client> CLIENT = Option.choice(
-            "client", Client.class, Client.JDK, "whose client connects: the JDK's, or a plain one over the NIO loop");
+    /** The client implementation. */
+    static final Option<ClientImplementation> CLIENT = Option.choice(
+            "client",
+            ClientImplementation.class,
+            ClientImplementation.JDK,
+            "client implementation: the JDK's HttpClient, or a minimal client on the NIO event loop");
 
-    /** How the plain client waits. */
-    static final Option<Wait> WAIT = Option.choice(
+    /** The wait strategy of the plain client. */
+    static final Option<NioWaitStrategy> WAIT = Option.choice(
             "wait",
-            Wait.class,
-            Wait.SELECT,
-            "with client=plain: spin on the read, spin on the selector, or sleep in it as the listening end does");
+            NioWaitStrategy.class,
+            NioWaitStrategy.SELECT,
+            "wait strategy with client=plain: spin on read, spin on the selector, or block in the selector like the server");
 
     /** For the service loader. */
     public Http1Transport() {
@@ -36,33 +39,33 @@ public final class Http1Transport extends HttpTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        if (settings.get(CLIENT) == Client.JDK) {
-            return promises(settings, Guarantee.BLOCKING_DELIVERY, Guarantee.CONCURRENT_SEND);
+        if (settings.get(CLIENT) == ClientImplementation.JDK) {
+            return commonGuarantees(settings, Guarantee.BLOCKING_DELIVERY, Guarantee.CONCURRENT_SEND);
         }
-        final Guarantees guarantees = settings.get(CommonOptions.DRIVING) == DrivingChoice.OWN
-                ? promises(settings, Guarantee.CONCURRENT_SEND)
-                : promises(settings);
-        return settings.get(WAIT) == Wait.SELECT ? guarantees.with(Guarantee.BLOCKING_DELIVERY) : guarantees;
+        final Guarantees guarantees = settings.get(CommonOptions.THREADING) == ThreadingChoice.INTERNAL
+                ? commonGuarantees(settings, Guarantee.CONCURRENT_SEND)
+                : commonGuarantees(settings);
+        return settings.get(WAIT) == NioWaitStrategy.SELECT ? guarantees.with(Guarantee.BLOCKING_DELIVERY) : guarantees;
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return settings.get(CLIENT) == Client.JDK ? JDK_DRIVING : PLAIN_DRIVING;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return settings.get(CLIENT) == ClientImplementation.JDK ? JDK_THREADING : PLAIN_THREADING;
     }
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
         final HttpOptions options = HttpOptions.of(name(), false, settings);
-        return settings.get(CLIENT) == Client.JDK
+        return settings.get(CLIENT) == ClientImplementation.JDK
                 ? openJdk(options, settings, context)
                 : openPlain(options, settings, settings.get(WAIT), context);
     }
 
-    /** Whose client connects. */
-    private enum Client {
-        /** The JDK's. */
+    /** An HTTP/1.1 client implementation. */
+    private enum ClientImplementation {
+        /** The JDK's {@code HttpClient}. */
         JDK,
-        /** One of our own over the NIO loop, which does no more than it must: what it saves is what the other one costs. */
+        /** A minimal client on the NIO event loop, as a baseline for the overhead of the JDK client. */
         PLAIN
     }
 }

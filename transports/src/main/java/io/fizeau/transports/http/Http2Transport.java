@@ -1,16 +1,16 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 
 /**
- * Messages in the bodies of HTTP/2 requests and answers: Jetty listens, the JDK's client connects, and all sessions with a peer share a
- * connection. The ends of a session take turns; see {@link io.fizeau.transports.http.Protocol}. One thread polls, and another
- * one may send.
+ * Carries messages in HTTP/2 request and response bodies, with a Jetty server and the JDK client. All sessions with a
+ * peer share one connection, and each has one request in flight; see {@link io.fizeau.transports.http.HttpSessionProtocol}. One
+ * thread polls and another may send.
  */
 public final class Http2Transport extends HttpTransport {
     /** For the service loader. */
@@ -20,12 +20,12 @@ public final class Http2Transport extends HttpTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        return promises(settings, Guarantee.BLOCKING_DELIVERY, Guarantee.CONCURRENT_SEND);
+        return commonGuarantees(settings, Guarantee.BLOCKING_DELIVERY, Guarantee.CONCURRENT_SEND);
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return JDK_DRIVING;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return JDK_THREADING;
     }
 
     @Override

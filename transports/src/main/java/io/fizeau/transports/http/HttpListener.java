@@ -2,46 +2,44 @@ package io.fizeau.transports.http;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.loop.OwnThreads;
+import io.fizeau.transports.loop.NodeThreadFactory;
 import io.fizeau.transports.socket.SocketErrors;
 import io.fizeau.transports.tls.engine.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place at which sessions are opened, and the Jetty server behind it, which drives them on its threads. Thread-safe.
+ * A listener backed by a Jetty server, whose threads run the sessions. Thread-safe.
  *
- * @implNote Bound by a channel of our own, so that a taken address is named as everywhere else. One timer thread looks at the clock for
- *     all sessions and connections.
+ * @implNote It binds its own channel, so that bind errors match those of the other transports. One timer thread checks
+ *     the timeouts of all sessions and connections.
  */
 final class HttpListener implements Listener {
-    private static final long MOST_SWEEP_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final int SWEEPS_PER_LIMIT = 8;
+    private static final long MAX_SWEEP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int SWEEPS_PER_TIMEOUT = 8;
 
     private final HttpOptions options;
     private final NodeContext context;
     private final HostPort address;
-    private final Refusals refusals;
-    private final Sessions sessions;
-    private final OwnThreads threads;
+    private final HttpRejectionReporter rejections;
+    private final HttpSessionRegistry sessions;
+    private final NodeThreadFactory threads;
     private final ScheduledThreadPoolExecutor timer;
-    private final ScheduledFuture<?> sweeping;
+    private final ScheduledFuture<?> sweepTask;
     private final Server server;
     private final ServerConnector connector;
 
@@ -55,44 +53,43 @@ final class HttpListener implements Listener {
         this.options = options;
         this.context = context;
         this.address = HostPort.of((InetSocketAddress) channel.getLocalAddress());
-        this.refusals = new Refusals(context, options.transport(), address.text());
-        this.sessions = new Sessions(options, handler, context);
-        this.threads = new OwnThreads(context);
+        this.rejections = new HttpRejectionReporter(context, options.transport(), address.text());
+        this.sessions = new HttpSessionRegistry(options, handler, context);
+        this.threads = new NodeThreadFactory(context);
         this.timer = new ScheduledThreadPoolExecutor(1, threads);
-        final EndPoints endPoints = new EndPoints(options, refusals);
-        final Front front = new Front(options, sessions, endPoints, refusals, timer);
-        this.server = Jetty.server(threads, timer, front);
-        this.connector = Jetty.connector(server, options, tls, endPoints);
+        final HttpConnectionTracker connectionTracker = new HttpConnectionTracker(options, rejections);
+        final HttpRequestHandler requestHandler =
+                new HttpRequestHandler(options, sessions, connectionTracker, rejections, timer);
+        this.server = JettyServerFactory.newServer(threads, timer, requestHandler);
+        this.connector = JettyServerFactory.newConnector(server, options, tls, connectionTracker);
         connector.open(channel);
         server.addConnector(connector);
-        final long sweepNs =
-                Math.min(Math.min(options.livenessNs(), options.connectTimeoutNs()), options.requestTimeoutNs())
-                        / SWEEPS_PER_LIMIT;
-        this.sweeping = timer.scheduleWithFixedDelay(
-                () -> sweep(front, endPoints),
-                MOST_SWEEP_NS,
-                Math.max(1, Math.min(MOST_SWEEP_NS, sweepNs)),
+        final long sweepIntervalNs =
+                Math.min(Math.min(options.livenessTimeoutNs(), options.connectTimeoutNs()), options.requestTimeoutNs())
+                        / SWEEPS_PER_TIMEOUT;
+        this.sweepTask = timer.scheduleWithFixedDelay(
+                () -> sweep(requestHandler, connectionTracker),
+                MAX_SWEEP_INTERVAL_NS,
+                Math.max(1, Math.min(MAX_SWEEP_INTERVAL_NS, sweepIntervalNs)),
                 TimeUnit.NANOSECONDS);
     }
 
     /**
-     * Starts to listen.
+     * Starts a listener, which must be stopped with {@link #shutdown()}.
      *
-     * @param wanted where; with port 0 a free one is taken.
-     * @param handler gets the callbacks of every session.
-     * @param options its limits.
-     * @param tls what it proves itself with, or null for clear text.
-     * @param context where its threads come from and its errors go.
-     * @return the listener, to be ended by {@link #end()}.
-     * @throws TransportException if the address is taken or not ours; nothing is left then.
+     * @param bindAddress the bind address; port 0 selects an ephemeral port.
+     * @param handler receives the callbacks of all sessions.
+     * @param tls the server's TLS contexts, or null for cleartext.
+     * @param context supplies threads and the error handler.
+     * @throws TransportException if the address is in use or not local. No resources remain open.
      */
     static HttpListener listen(
-            final HostPort wanted,
+            final HostPort bindAddress,
             final ConnectionHandler handler,
             final HttpOptions options,
             final @Nullable TlsContexts tls,
             final NodeContext context) {
-        final InetSocketAddress socketAddress = wanted.resolve();
+        final InetSocketAddress socketAddress = bindAddress.resolve();
         final HttpListener listener;
         try {
             final ServerSocketChannel channel = ServerSocketChannel.open();
@@ -108,7 +105,7 @@ final class HttpListener implements Listener {
                 throw e;
             }
         } catch (final IOException e) {
-            throw SocketErrors.cannotListen(wanted, e);
+            throw SocketErrors.cannotListen(bindAddress, e);
         }
         listener.start();
         return listener;
@@ -118,20 +115,20 @@ final class HttpListener implements Listener {
         try {
             server.start();
         } catch (final Exception e) {
-            end();
+            shutdown();
             throw new TransportException(
                     NextStep.FAIL_RUN,
-                    options.transport() + ": Jetty does not start at " + address.text() + ": " + e.getMessage(),
+                    options.transport() + ": cannot start Jetty at " + address.text() + ": " + e.getMessage(),
                     e);
         }
     }
 
-    private void sweep(final Front front, final EndPoints endPoints) {
+    private void sweep(final HttpRequestHandler requestHandler, final HttpConnectionTracker connectionTracker) {
         try {
             final long nowNs = System.nanoTime();
-            sessions.expire(nowNs);
-            front.underWay.forEach(request -> request.expire(nowNs));
-            endPoints.expire(nowNs);
+            sessions.checkTimeouts(nowNs);
+            requestHandler.inFlight.forEach(request -> request.checkTimeout(nowNs));
+            connectionTracker.checkTimeouts(nowNs);
         } catch (final RuntimeException e) {
             context.errors().onError(e);
         }
@@ -143,8 +140,8 @@ final class HttpListener implements Listener {
     }
 
     @Override
-    public Driving driving() {
-        return Driving.OWN;
+    public ThreadingMode threadingMode() {
+        return ThreadingMode.INTERNAL;
     }
 
     @Override
@@ -154,10 +151,10 @@ final class HttpListener implements Listener {
 
     @Override
     public long rejectedCount() {
-        return refusals.count();
+        return rejections.count();
     }
 
-    /** Takes no new connections and no new sessions. Those that are there live on. */
+    /** Stops accepting connections and sessions. Existing ones stay open. */
     @Override
     public void close() {
         if (sessions.isAccepting()) {
@@ -166,8 +163,8 @@ final class HttpListener implements Listener {
         }
     }
 
-    /** Closes it and every session, and ends its threads. Idempotent. */
-    void end() {
+    /** Closes the listener and all sessions, and joins its threads. Idempotent. */
+    void shutdown() {
         sessions.stopAccepting();
         sessions.closeAll();
         try {
@@ -175,7 +172,7 @@ final class HttpListener implements Listener {
         } catch (final Exception e) {
             context.errors().onError(e);
         }
-        sweeping.cancel(false);
+        sweepTask.cancel(false);
         timer.shutdownNow();
         threads.join();
     }
@@ -183,56 +180,5 @@ final class HttpListener implements Listener {
     @Override
     public String toString() {
         return options.transport() + " listener at " + address.text();
-    }
-
-    /**
-     * Counts what a listener refuses, and names it: each in one line, but no more than some lines a second, so that a hostile peer does not
-     * fill a log. Thread-safe.
-     */
-    static final class Refusals {
-        private static final long NAMED_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
-
-        private final NodeContext context;
-        private final String transport;
-        private final String where;
-        private final AtomicLong count = new AtomicLong();
-        private final AtomicLong unnamed = new AtomicLong();
-        private final AtomicLong namedNs = new AtomicLong(System.nanoTime() - NAMED_EVERY_NS);
-
-        Refusals(final NodeContext context, final String transport, final String where) {
-            this.context = context;
-            this.transport = transport;
-            this.where = where;
-        }
-
-        /**
-         * Counts one.
-         *
-         * @param peer who it was.
-         * @param why what was wrong, with the value and the limit.
-         */
-        void refused(final @Nullable SocketAddress peer, final String why) {
-            count.incrementAndGet();
-            final long nowNs = System.nanoTime();
-            final long lastNs = namedNs.get();
-            if (nowNs - lastNs < NAMED_EVERY_NS || !namedNs.compareAndSet(lastNs, nowNs)) {
-                unnamed.incrementAndGet();
-                return;
-            }
-            final long others = unnamed.getAndSet(0);
-            context.errors()
-                    .onError(new TransportException(
-                            NextStep.GO_ON,
-                            transport + " refused " + named(peer) + " at " + where + ": " + why
-                                    + (others == 0 ? "" : " (and " + others + " others since the last line)")));
-        }
-
-        private static String named(final @Nullable SocketAddress peer) {
-            return peer instanceof InetSocketAddress inet ? HostPort.of(inet).text() : String.valueOf(peer);
-        }
-
-        long count() {
-            return count.get();
-        }
     }
 }

@@ -3,27 +3,27 @@ package io.fizeau.transports.http;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.transports.loop.BaseTransport;
-import io.fizeau.transports.nio.ConnectionChannel.ChannelFactory;
+import io.fizeau.transports.nio.ChannelFactory;
 import io.fizeau.transports.nio.InetFamily;
 import io.fizeau.transports.nio.NioStack;
-import io.fizeau.transports.nio.NioStack.Wait;
+import io.fizeau.transports.nio.NioWaitStrategy;
 import io.fizeau.transports.socket.SocketErrors;
 import io.fizeau.transports.socket.SocketOptions;
-import io.fizeau.transports.tls.engine.TlsChannels;
+import io.fizeau.transports.tls.engine.TlsChannelFactory;
 import io.fizeau.transports.tls.engine.TlsContexts;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -33,23 +33,27 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the two transports have alike. Immutable and thread-safe. */
+/** Base class of the HTTP/1.1 and HTTP/2 transports. Immutable and thread-safe. */
 abstract class HttpTransport extends BaseTransport {
-    /** The listening end is Jetty's, the connecting end is polled: the JDK's client. */
-    static final DrivingSupport JDK_DRIVING = new DrivingSupport(Set.of(Driving.OWN), Set.of(Driving.CALLER));
+    /** The server runs on Jetty's threads; the JDK client is caller-driven. */
+    static final ThreadingSupport JDK_THREADING =
+            new ThreadingSupport(Set.of(ThreadingMode.INTERNAL), Set.of(ThreadingMode.CALLER));
 
-    /** The same with a client that can run on a thread of its own. */
-    static final DrivingSupport PLAIN_DRIVING = new DrivingSupport(Set.of(Driving.OWN), EnumSet.allOf(Driving.class));
+    /** The server runs on Jetty's threads; the plain client supports both threading modes. */
+    static final ThreadingSupport PLAIN_THREADING =
+            new ThreadingSupport(Set.of(ThreadingMode.INTERNAL), EnumSet.allOf(ThreadingMode.class));
 
-    /** Whether all of it goes over TLS. */
-    private static final Option<Boolean> TLS = Option.flag("tls", false, "everything over TLS 1.3");
+    private static final Option<Boolean> TLS = Option.flag("tls", false, "use TLS 1.3");
 
-    HttpTransport(final String name, final String description, final Option<?>... first) {
-        super(name, description, joined(List.of(first), List.of(TLS), TlsContexts.options(), HttpOptions.all()));
+    HttpTransport(final String name, final String description, final Option<?>... specificOptions) {
+        super(
+                name,
+                description,
+                concatOptions(List.of(specificOptions), List.of(TLS), TlsContexts.options(), HttpOptions.all()));
     }
 
-    /** What both promise, and more. */
-    static Guarantees promises(final Settings settings, final Guarantee... more) {
+    /** Returns the guarantees of both HTTP transports plus the given ones. */
+    static Guarantees commonGuarantees(final Settings settings, final Guarantee... additional) {
         final Guarantees guarantees = reliable(
                         settings.get(SocketOptions.MAX_MESSAGE),
                         settings.get(HttpOptions.LIVENESS).toNanos(),
@@ -57,13 +61,13 @@ abstract class HttpTransport extends BaseTransport {
                         Guarantee.CROSSES_HOSTS,
                         Guarantee.REJECTS_GARBAGE,
                         Guarantee.ALLOCATES)
-                .with(more);
+                .with(additional);
         return settings.get(TLS) ? guarantees.with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED) : guarantees;
     }
 
     @Override
     public final Availability availability(final Settings settings) {
-        return settings.get(TLS) ? TlsContexts.availability(settings) : Availability.yes();
+        return settings.get(TLS) ? TlsContexts.availability(settings) : Availability.available();
     }
 
     @Override
@@ -78,22 +82,25 @@ abstract class HttpTransport extends BaseTransport {
     static Node openJdk(final HttpOptions options, final Settings settings, final NodeContext context) {
         final TlsContexts tls = tls(settings);
         return new HttpNode(options, tls, context, () -> {
-            JDK_DRIVING.forConnecting(settings.get(CommonOptions.DRIVING));
-            return new JdkNode(options, tls, context);
+            JDK_THREADING.clientMode(settings.get(CommonOptions.THREADING));
+            return new JdkHttpNode(options, tls, context);
         });
     }
 
     static Node openPlain(
-            final HttpOptions options, final Settings settings, final Wait waiting, final NodeContext context) {
+            final HttpOptions options,
+            final Settings settings,
+            final NioWaitStrategy waitStrategy,
+            final NodeContext context) {
         final TlsContexts tls = tls(settings);
-        final Driving driving = PLAIN_DRIVING.forConnecting(settings.get(CommonOptions.DRIVING));
+        final ThreadingMode threadingMode = PLAIN_THREADING.clientMode(settings.get(CommonOptions.THREADING));
         final NioStack stack = new NioStack(
                 options.transport(),
-                new InetFamily(options.transport(), sockets(options)),
-                tls == null ? ChannelFactory.PLAIN : new TlsChannels(tls, driving == Driving.CALLER),
-                new PlainFraming(options),
-                waiting,
-                driving,
+                new InetFamily(options.transport(), socketOptions(options)),
+                tls == null ? ChannelFactory.PLAIN : new TlsChannelFactory(tls, threadingMode == ThreadingMode.CALLER),
+                new Http1ClientFraming(options),
+                waitStrategy,
+                threadingMode,
                 options.maxMessageBytes(),
                 options.batchBytes(),
                 options.connectTimeoutNs(),
@@ -106,8 +113,8 @@ abstract class HttpTransport extends BaseTransport {
         return new EffectiveSettings(settings, HttpOptions.batchBytesOf(settings));
     }
 
-    /** A vanished host is noticed by the requests that it does not answer, so the kernel's probes hardly matter. */
-    private static SocketOptions sockets(final HttpOptions options) {
+    /** Returns the socket options. Missing responses detect a dead host, so TCP keep-alive stays at its default. */
+    private static SocketOptions socketOptions(final HttpOptions options) {
         return new SocketOptions(
                 options.maxMessageBytes(),
                 0,
@@ -120,42 +127,42 @@ abstract class HttpTransport extends BaseTransport {
     }
 
     /**
-     * One end: Jetty servers for what listens here, and one client for what connects from here, which is made when it is needed. Listening
-     * and closing may be done by any thread, the rest as the client says.
+     * A node with one Jetty server per listener and one lazily created client. Any thread may listen and close; the
+     * client defines the threading of the other methods.
      */
     private static final class HttpNode implements Node {
         private final HttpOptions options;
         private final @Nullable TlsContexts tls;
         private final NodeContext context;
-        private final Supplier<Node> newClient; // which only connects
-        private final Object guard = new Object();
-        private final Set<HttpListener> listeners = new HashSet<>(); // under the guard
-        private volatile @Nullable Node client; // under the guard
-        private volatile boolean isClosed; // under the guard
+        private final Supplier<Node> clientFactory; // creates a connect-only node
+        private final Object lock = new Object();
+        private final Set<HttpListener> listeners = new HashSet<>(); // guarded by lock
+        private volatile @Nullable Node client; // written under lock
+        private volatile boolean isClosed; // written under lock
 
         HttpNode(
                 final HttpOptions options,
                 final @Nullable TlsContexts tls,
                 final NodeContext context,
-                final Supplier<Node> newClient) {
+                final Supplier<Node> clientFactory) {
             this.options = options;
             this.tls = tls;
             this.context = context;
-            this.newClient = newClient;
+            this.clientFactory = clientFactory;
         }
 
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
-            final HostPort wanted = SocketErrors.requireHostPort(options.transport(), address);
+            final HostPort bindAddress = SocketErrors.requireHostPort(options.transport(), address);
             requireOpen();
-            final HttpListener listener = HttpListener.listen(wanted, handler, options, tls, context);
-            synchronized (guard) {
+            final HttpListener listener = HttpListener.listen(bindAddress, handler, options, tls, context);
+            synchronized (lock) {
                 if (!isClosed) {
                     listeners.add(listener);
                     return listener;
                 }
             }
-            listener.end();
+            listener.shutdown();
             throw SocketErrors.nodeClosed(context.name());
         }
 
@@ -165,14 +172,14 @@ abstract class HttpTransport extends BaseTransport {
         }
 
         private Node client() {
-            synchronized (guard) {
+            synchronized (lock) {
                 requireOpen();
-                Node made = client;
-                if (made == null) {
-                    made = newClient.get();
-                    client = made;
+                Node current = client;
+                if (current == null) {
+                    current = clientFactory.get();
+                    client = current;
                 }
-                return made;
+                return current;
             }
         }
 
@@ -184,24 +191,24 @@ abstract class HttpTransport extends BaseTransport {
 
         @Override
         public int poll(final int limit) {
-            final Node polled = client;
-            return polled == null || isClosed ? 0 : polled.poll(limit);
+            final Node current = client;
+            return current == null || isClosed ? 0 : current.poll(limit);
         }
 
         @Override
         public void close() {
-            final List<HttpListener> all;
-            final Node last;
-            synchronized (guard) {
+            final List<HttpListener> openListeners;
+            final Node openClient;
+            synchronized (lock) {
                 isClosed = true;
-                all = List.copyOf(listeners);
+                openListeners = List.copyOf(listeners);
                 listeners.clear();
-                last = client;
+                openClient = client;
             }
-            if (last != null) {
-                last.close();
+            if (openClient != null) {
+                openClient.close();
             }
-            all.forEach(HttpListener::end);
+            openListeners.forEach(HttpListener::shutdown);
         }
     }
 }

@@ -5,95 +5,96 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.transports.framing.Framing;
+import io.fizeau.transports.framing.MessageReader;
+import io.fizeau.transports.framing.PrefaceStatus;
+import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.framing.StreamFraming.MessageReader;
-import io.fizeau.transports.http.PlainFraming.HttpTurn;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Takes messages out of the bodies of answers, in place, and ends the peer's turn when the last is consumed. */
+/** Decodes messages from response bodies without copying, and allows the next request once a response is consumed. */
 final class ResponseReader implements MessageReader {
     private final Connection connection;
     private final ConnectionHandler handler;
-    private final Lifecycle life;
-    private final HttpTurn turns;
+    private final ConnectionLifecycle lifecycle;
+    private final HttpExchangeState exchange;
     private final int maxMessageBytes;
     private final int maxBodyBytes;
     private final ResponseHead head;
-    private boolean awaitsIntroduction = true;
+    private boolean awaitsPreface = true;
     private boolean isInBody;
-    private int bodyLeft;
+    private int remainingBodyBytes;
     private int delivered;
-    private Outcome outcome = Outcome.INCOMPLETE;
+    private ReadResult outcome = ReadResult.INCOMPLETE;
 
     ResponseReader(
             final Connection connection,
             final ConnectionHandler handler,
-            final Lifecycle life,
-            final HttpTurn turns,
+            final ConnectionLifecycle lifecycle,
+            final HttpExchangeState exchange,
             final HttpOptions options) {
         this.connection = connection;
         this.handler = handler;
-        this.life = life;
-        this.turns = turns;
+        this.lifecycle = lifecycle;
+        this.exchange = exchange;
         this.maxMessageBytes = options.maxMessageBytes();
-        this.maxBodyBytes = options.bodyBytes() + Protocol.NAME_BYTES;
+        this.maxBodyBytes = options.maxBodyBytes() + HttpSessionProtocol.SESSION_ID_BYTES;
         this.head = new ResponseHead(options.maxHeaderBytes());
     }
 
     @Override
-    public boolean awaitsIntroduction() {
-        return awaitsIntroduction;
+    public boolean awaitsPreface() {
+        return awaitsPreface;
     }
 
-    /** The answer to the opening request: the session's name comes first. */
+    /** Reads the response to the opening request, whose body starts with the session ID. */
     @Override
-    public Framing.Introduction introduce(final ReceiveBuffer in) {
+    public PrefaceStatus readPreface(final ReceiveBuffer in) {
         if (!isInBody) {
-            switch (head.take(in)) {
-                case PART -> {
-                    return Framing.Introduction.INCOMPLETE;
+            switch (head.parse(in)) {
+                case INCOMPLETE -> {
+                    return PrefaceStatus.INCOMPLETE;
                 }
-                case WRONG -> {
-                    return Framing.Introduction.WRONG;
+                case INVALID -> {
+                    return PrefaceStatus.INVALID;
                 }
-                case WHOLE -> isInBody = true;
+                case COMPLETE -> isInBody = true;
             }
-            if (head.status() == Protocol.FULL) {
-                life.close(CloseReason.UNREACHABLE);
-                return Framing.Introduction.INCOMPLETE;
+            if (head.status() == HttpSessionProtocol.SERVICE_UNAVAILABLE) {
+                lifecycle.close(CloseReason.UNREACHABLE);
+                return PrefaceStatus.INCOMPLETE;
             }
-            if (head.status() != Protocol.CREATED
-                    || head.bodyBytes() < Protocol.NAME_BYTES
+            if (head.status() != HttpSessionProtocol.CREATED
+                    || head.bodyBytes() < HttpSessionProtocol.SESSION_ID_BYTES
                     || head.bodyBytes() > maxBodyBytes) {
-                return Framing.Introduction.WRONG;
+                return PrefaceStatus.INVALID;
             }
         }
-        if (in.available() < Protocol.NAME_BYTES) {
-            return Framing.Introduction.INCOMPLETE;
+        if (in.available() < HttpSessionProtocol.SESSION_ID_BYTES) {
+            return PrefaceStatus.INCOMPLETE;
         }
-        final byte[] name = new byte[Protocol.NAME_BYTES];
-        in.read(name);
-        turns.named(name);
-        awaitsIntroduction = false;
-        bodyLeft = head.bodyBytes() - Protocol.NAME_BYTES;
-        if (bodyLeft == 0) {
-            endTurn();
+        final byte[] sessionId = new byte[HttpSessionProtocol.SESSION_ID_BYTES];
+        in.read(sessionId);
+        exchange.onSessionOpened(sessionId);
+        awaitsPreface = false;
+        remainingBodyBytes = head.bodyBytes() - HttpSessionProtocol.SESSION_ID_BYTES;
+        if (remainingBodyBytes == 0) {
+            completeResponse();
         }
-        return Framing.Introduction.VALID;
+        return PrefaceStatus.VALID;
     }
 
     @Override
     public int deliver(final ReceiveBuffer in, final int limit) {
         int count = 0;
-        outcome = Outcome.LIMIT;
+        outcome = ReadResult.LIMIT_REACHED;
         while (count < limit) {
-            if (!isInBody && !begin(in)) {
+            if (!isInBody && !readHead(in)) {
                 break;
             }
-            if (bodyLeft == 0) {
-                if (!endTurn()) {
+            if (remainingBodyBytes == 0) {
+                if (!completeResponse()) {
                     break;
                 }
                 continue;
@@ -103,105 +104,106 @@ final class ResponseReader implements MessageReader {
             }
             count++;
             delivered++;
-            if (bodyLeft == 0) {
-                endTurn();
+            if (remainingBodyBytes == 0) {
+                completeResponse();
             }
-            if (!life.isOpen()) {
-                outcome = Outcome.CLOSED;
+            if (!lifecycle.isOpen()) {
+                outcome = ReadResult.CLOSED;
                 break;
             }
         }
         return count;
     }
 
-    /** Takes the head of the next answer; false if it is not there or none that belongs here. */
-    private boolean begin(final ReceiveBuffer in) {
+    /** Reads the head of the next response. Returns false if it is incomplete, invalid or ends the session. */
+    private boolean readHead(final ReceiveBuffer in) {
         if (in.available() == 0) {
-            outcome = Outcome.INCOMPLETE;
+            outcome = ReadResult.INCOMPLETE;
             return false;
         }
-        final ResponseHead.Found found = turns.isOurs() ? ResponseHead.Found.WRONG : head.take(in);
-        if (found != ResponseHead.Found.WHOLE) {
-            outcome = found == ResponseHead.Found.PART ? Outcome.INCOMPLETE : Outcome.GARBAGE;
+        final ResponseHead.ParseResult parseResult =
+                exchange.canSendRequest() ? ResponseHead.ParseResult.INVALID : head.parse(in);
+        if (parseResult != ResponseHead.ParseResult.COMPLETE) {
+            outcome = parseResult == ResponseHead.ParseResult.INCOMPLETE ? ReadResult.INCOMPLETE : ReadResult.MALFORMED;
             return false;
         }
         switch (head.status()) {
-            case Protocol.OK, Protocol.NOT_CONSUMED, Protocol.GONE -> {
+            case HttpSessionProtocol.OK, HttpSessionProtocol.NOT_CONSUMED, HttpSessionProtocol.GONE -> {
                 isInBody = true;
-                bodyLeft = head.bodyBytes();
+                remainingBodyBytes = head.bodyBytes();
                 delivered = 0;
             }
-            case Protocol.UNKNOWN, Protocol.FULL -> {
-                life.close(CloseReason.PEER_LOST);
-                outcome = Outcome.CLOSED;
+            case HttpSessionProtocol.NOT_FOUND, HttpSessionProtocol.SERVICE_UNAVAILABLE -> {
+                lifecycle.close(CloseReason.PEER_LOST);
+                outcome = ReadResult.CLOSED;
             }
-            default -> outcome = Outcome.GARBAGE;
+            default -> outcome = ReadResult.MALFORMED;
         }
-        if (isInBody && bodyLeft > maxBodyBytes) {
-            outcome = Outcome.GARBAGE;
+        if (isInBody && remainingBodyBytes > maxBodyBytes) {
+            outcome = ReadResult.MALFORMED;
             isInBody = false;
         }
         return isInBody;
     }
 
     private boolean deliverOne(final ReceiveBuffer in) {
-        final int available = Math.min(in.available(), bodyLeft);
+        final int available = Math.min(in.available(), remainingBodyBytes);
         if (available < Framing.HEADER_BYTES) {
-            outcome = bodyLeft < Framing.HEADER_BYTES ? Outcome.GARBAGE : Outcome.INCOMPLETE;
+            outcome = remainingBodyBytes < Framing.HEADER_BYTES ? ReadResult.MALFORMED : ReadResult.INCOMPLETE;
             return false;
         }
         final int length = in.view().getInt(in.position(), ByteOrder.LITTLE_ENDIAN);
-        if (length < 0 || length > maxMessageBytes || length > bodyLeft - Framing.HEADER_BYTES) {
-            outcome = Outcome.GARBAGE;
+        if (length < 0 || length > maxMessageBytes || length > remainingBodyBytes - Framing.HEADER_BYTES) {
+            outcome = ReadResult.MALFORMED;
             return false;
         }
         if (length > available - Framing.HEADER_BYTES) {
-            outcome = Outcome.INCOMPLETE;
+            outcome = ReadResult.INCOMPLETE;
             return false;
         }
         if (handler.onMessage(connection, in.view(), in.position() + Framing.HEADER_BYTES, length)
                 != Delivery.CONSUMED) {
-            outcome = Outcome.RETRY;
+            outcome = ReadResult.RETRY;
             return false;
         }
         in.skip(Framing.HEADER_BYTES + length);
-        bodyLeft -= Framing.HEADER_BYTES + length;
+        remainingBodyBytes -= Framing.HEADER_BYTES + length;
         return true;
     }
 
-    /** The answer is consumed; false if it was the last. */
-    private boolean endTurn() {
+    /** Completes the response. Returns false if it closed the session. */
+    private boolean completeResponse() {
         isInBody = false;
-        if (head.status() == Protocol.GONE) {
-            life.close(CloseReason.PEER_CLOSED);
-            outcome = Outcome.CLOSED;
+        if (head.status() == HttpSessionProtocol.GONE) {
+            lifecycle.close(CloseReason.PEER_CLOSED);
+            outcome = ReadResult.CLOSED;
             return false;
         }
-        turns.answered(head.status() != Protocol.NOT_CONSUMED, delivered > 0);
+        exchange.onResponseConsumed(head.status() != HttpSessionProtocol.NOT_CONSUMED, delivered > 0);
         return true;
     }
 
     @Override
-    public Outcome outcome() {
+    public ReadResult lastResult() {
         return outcome;
     }
 
     @Override
-    public int wantedBytes(final ReceiveBuffer in) {
-        if (!isInBody || awaitsIntroduction || in.available() < Framing.HEADER_BYTES) {
+    public int requiredBytes(final ReceiveBuffer in) {
+        if (!isInBody || awaitsPreface || in.available() < Framing.HEADER_BYTES) {
             return in.available() + 1;
         }
         return Framing.HEADER_BYTES + in.view().getInt(in.position(), ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
-     * The status and the length of an answer's body, out of its head. Only what our own listening end sends is understood: a length that is
-     * told, no chunks. Not thread-safe.
+     * Parses the status and content length of a response head. It supports only what Fizeau's server sends:
+     * {@code Content-Length} without chunked encoding. Not thread-safe.
      */
     private static final class ResponseHead {
         private static final byte[] VERSION = "HTTP/1.1 ".getBytes(StandardCharsets.US_ASCII);
-        private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
-        private static final byte[] CODING = "transfer-encoding:".getBytes(StandardCharsets.US_ASCII);
+        private static final byte[] CONTENT_LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
+        private static final byte[] TRANSFER_ENCODING = "transfer-encoding:".getBytes(StandardCharsets.US_ASCII);
         private static final int STATUS_DIGITS = 3;
         private static final int NO_NUMBER = -1;
         private static final int TO_LOWER = 0x20;
@@ -210,14 +212,14 @@ final class ResponseReader implements MessageReader {
         private int status;
         private int bodyBytes;
 
-        /** What was found. */
-        enum Found {
-            /** The head is not all there. */
-            PART,
-            /** It was all there, and is taken out. */
-            WHOLE,
-            /** It is none, or too long. */
-            WRONG
+        /** The result of parsing a response head. */
+        enum ParseResult {
+            /** More bytes are needed. */
+            INCOMPLETE,
+            /** The head was parsed and consumed. */
+            COMPLETE,
+            /** The head is malformed or too long. */
+            INVALID
         }
 
         ResponseHead(final int maxHeadBytes) {
@@ -232,27 +234,27 @@ final class ResponseReader implements MessageReader {
             return bodyBytes;
         }
 
-        Found take(final ReceiveBuffer in) {
-            final int known = Math.min(in.available(), VERSION.length);
-            for (int i = 0; i < known; i++) {
+        ParseResult parse(final ReceiveBuffer in) {
+            final int comparedBytes = Math.min(in.available(), VERSION.length);
+            for (int i = 0; i < comparedBytes; i++) {
                 if (in.peek(i) != VERSION[i]) {
-                    return Found.WRONG;
+                    return ParseResult.INVALID;
                 }
             }
             final int length = headBytes(in);
             if (length == 0) {
-                return in.available() < maxHeadBytes ? Found.PART : Found.WRONG;
+                return in.available() < maxHeadBytes ? ParseResult.INCOMPLETE : ParseResult.INVALID;
             }
             status = length < VERSION.length + STATUS_DIGITS
                     ? NO_NUMBER
-                    : number(in, VERSION.length, VERSION.length + STATUS_DIGITS);
+                    : parseDecimal(in, VERSION.length, VERSION.length + STATUS_DIGITS);
             bodyBytes = NO_NUMBER;
-            final boolean isRight = status > 0 && readFields(in, length) && bodyBytes >= 0;
+            final boolean isValid = status > 0 && readFields(in, length) && bodyBytes >= 0;
             in.skip(length);
-            return isRight ? Found.WHOLE : Found.WRONG;
+            return isValid ? ParseResult.COMPLETE : ParseResult.INVALID;
         }
 
-        /** Up to and with the empty line; 0 if it has not come. */
+        /** Returns the length of the head including the empty line, or 0 if it is incomplete. */
         private int headBytes(final ReceiveBuffer in) {
             final int end = Math.min(in.available(), maxHeadBytes);
             for (int i = 3; i < end; i++) {
@@ -273,15 +275,15 @@ final class ResponseReader implements MessageReader {
                 if (start >= length - 2) {
                     return true;
                 }
-                if (startsWith(in, start, length, CODING)) {
+                if (startsWith(in, start, length, TRANSFER_ENCODING)) {
                     return false;
                 }
-                if (startsWith(in, start, length, LENGTH)) {
+                if (startsWith(in, start, length, CONTENT_LENGTH)) {
                     int end = start;
                     while (in.peek(end) != '\r') {
                         end++;
                     }
-                    bodyBytes = number(in, start + LENGTH.length, end);
+                    bodyBytes = parseDecimal(in, start + CONTENT_LENGTH.length, end);
                 }
             }
         }
@@ -292,8 +294,8 @@ final class ResponseReader implements MessageReader {
                 return false;
             }
             for (int i = 0; i < name.length; i++) {
-                final int letter = in.peek(start + i);
-                final int lower = letter >= 'A' && letter <= 'Z' ? letter + TO_LOWER : letter;
+                final int character = in.peek(start + i);
+                final int lower = character >= 'A' && character <= 'Z' ? character + TO_LOWER : character;
                 if (lower != name[i]) {
                     return false;
                 }
@@ -301,17 +303,17 @@ final class ResponseReader implements MessageReader {
             return true;
         }
 
-        private static int number(final ReceiveBuffer in, final int start, final int end) {
+        private static int parseDecimal(final ReceiveBuffer in, final int start, final int end) {
             long value = NO_NUMBER;
             for (int i = start; i < end; i++) {
-                final int letter = in.peek(i);
-                if (letter == ' ') {
+                final int character = in.peek(i);
+                if (character == ' ') {
                     continue;
                 }
-                if (letter < '0' || letter > '9' || value > Integer.MAX_VALUE) {
+                if (character < '0' || character > '9' || value > Integer.MAX_VALUE) {
                     return NO_NUMBER;
                 }
-                value = Math.max(0, value) * 10 + letter - '0';
+                value = Math.max(0, value) * 10 + character - '0';
             }
             return value > Integer.MAX_VALUE ? NO_NUMBER : (int) value;
         }

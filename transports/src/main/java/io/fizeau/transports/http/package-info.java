@@ -1,4 +1,4 @@
-/** Messages over HTTP/1.1 and HTTP/2: Jetty's server, and the JDK's client or one of our own. */
+/** Transports over HTTP/1.1 and HTTP/2, with a Jetty server and the JDK client or a minimal NIO client. */
 @NullMarked
 package io.fizeau.transports.http;
 

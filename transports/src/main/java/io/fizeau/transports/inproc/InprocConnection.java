@@ -1,98 +1,90 @@
 package io.fizeau.transports.inproc;
 
-import io.fizeau.core.address.Channel;
-import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.loop.PollingNode.PolledConnection;
-import org.agrona.BitUtil;
-import org.agrona.BufferUtil;
+import io.fizeau.transports.loop.PolledConnection;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
-import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
-/** One end of a link. */
+/** One side of an in-process connection. */
 final class InprocConnection extends PolledConnection {
     private static final int MESSAGE_TYPE = 1;
 
     private final InprocNode node;
     private final InprocLink link;
-    private final boolean isListening;
+    private final boolean isServer;
     private final OneToOneRingBuffer inbound;
     private final OneToOneRingBuffer outbound;
     private final ControlledMessageHandler onMessage = this::onMessage;
-    private boolean isDelivering; // by the delivering thread
+    private boolean isDelivering; // confined to the delivering thread
 
     InprocConnection(
-            final InprocNode node, final InprocLink link, final boolean isListening, final ConnectionHandler handler) {
-        super("inproc", link.address, node, handler, isListening);
+            final InprocNode node, final InprocLink link, final boolean isServer, final ConnectionHandler handler) {
+        super("inproc", link.address, node, handler, isServer);
         this.node = node;
         this.link = link;
-        this.isListening = isListening;
-        this.inbound = link.inbound(isListening);
-        this.outbound = link.outbound(isListening);
+        this.isServer = isServer;
+        this.inbound = link.inbound(isServer);
+        this.outbound = link.outbound(isServer);
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        if (!life.isOpen()) {
-            return life.notOpen();
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
         if (length > maxMessageBytes()) {
             return SendStatus.TOO_LONG;
         }
-        if (link.isPeerGone(isListening)) {
-            isRefused = true;
+        if (link.isPeerClosed(isServer)) {
+            isSendRejected = true;
             return SendStatus.CLOSED;
         }
         return outbound.write(MESSAGE_TYPE, buffer, offset, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
-    /** What is in the ring stays there for the peer, unless that is gone. */
+    /** Messages in the ring remain available to the peer, unless it has closed. */
     @Override
     public SendStatus shutdownOutput() {
-        return link.isPeerGone(isListening) && outbound.size() > 0 ? SendStatus.CLOSED : flush();
+        return link.isPeerClosed(isServer) && outbound.size() > 0 ? SendStatus.CLOSED : flush();
     }
 
     @Override
     public int poll(final int limit) {
-        return life.isOpen() ? super.poll(limit) : 0;
+        return lifecycle.isOpen() ? super.poll(limit) : 0;
     }
 
-    /** Opens it; by the driving thread. */
+    /** Opens the connection. Called by the polling thread. */
     void open() {
-        life.open();
+        lifecycle.open();
     }
 
-    /** Ends it because nobody listens there; by the driving thread. */
-    void refuse() {
-        life.close(CloseReason.UNREACHABLE);
+    /** Closes the connection because there is no listener. Called by the polling thread. */
+    void closeUnreachable() {
+        lifecycle.close(CloseReason.UNREACHABLE);
     }
 
     @Override
     protected int receive(final int limit) {
-        // Before the ring is read, so that what the peer sent before it went is still found.
-        final boolean isPeerGone = link.isPeerGone(isListening);
+        // Read the flag before the ring, so that messages sent before the peer closed are not missed.
+        final boolean isPeerClosed = link.isPeerClosed(isServer);
         isRetrying = false;
         int messages = 0;
         try {
             messages = inbound.controlledRead(onMessage, limit);
         } catch (final Throwable t) {
-            life.fail(t);
+            lifecycle.fail(t);
         }
         if (isDelivering) {
             isDelivering = false;
-            life.leave();
+            lifecycle.endDelivery();
         }
-        // A read that gets no further than the end of the ring gives none either, though more may wait at its
-        // beginning.
-        if (isPeerGone && messages == 0 && (isRetrying || inbound.size() == 0)) {
+        // A read that stops at the wrap point returns 0, although more messages may follow at the start of the ring.
+        if (isPeerClosed && messages == 0 && (isRetrying || inbound.size() == 0)) {
             onPeerGone(CloseReason.PEER_CLOSED);
         }
         return messages;
@@ -100,9 +92,9 @@ final class InprocConnection extends PolledConnection {
 
     private ControlledMessageHandler.Action onMessage(
             final int type, final MutableDirectBuffer buffer, final int offset, final int length) {
-        // With the first message only: a poll that finds nothing touches nothing that is shared.
+        // Enter on the first message only, so that an empty poll writes no shared state.
         if (!isDelivering) {
-            if (!life.enter()) {
+            if (!lifecycle.beginDelivery()) {
                 return ControlledMessageHandler.Action.ABORT;
             }
             isDelivering = true;
@@ -111,73 +103,12 @@ final class InprocConnection extends PolledConnection {
             isRetrying = true;
             return ControlledMessageHandler.Action.ABORT;
         }
-        return life.isOpen() ? ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.BREAK;
+        return lifecycle.isOpen() ? ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.BREAK;
     }
 
     @Override
     protected void release() {
-        link.leave(isListening);
-        node.forget(this);
-    }
-
-    /** What the two ends of a connection share: a ring each way, and who has gone. */
-    static final class InprocLink {
-        private static final int MESSAGES_A_RING = 8;
-
-        private final Channel address;
-        private final MemoryAccount memory = new MemoryAccount();
-        private final OneToOneRingBuffer toListener;
-        private final OneToOneRingBuffer toConnector;
-
-        private volatile boolean isListenerGone; // by the listening end
-        private volatile boolean isConnectorGone; // by the connecting end
-
-        /** Creates the link of a connection that never opens. Its rings are minimal and are not counted. */
-        InprocLink(final Channel address) {
-            this.address = address;
-            this.toListener = newRing(Long.BYTES);
-            this.toConnector = toListener;
-        }
-
-        /** Throws {@link MemoryBudget.ExceededException} if the budget cannot hold the rings. */
-        InprocLink(final Channel address, final int maxMessageBytes) {
-            memory.admit(0, 2L * ringBytes(maxMessageBytes));
-            this.address = address;
-            this.toListener = newRing(maxMessageBytes);
-            this.toConnector = newRing(maxMessageBytes);
-        }
-
-        OneToOneRingBuffer inbound(final boolean isListening) {
-            return isListening ? toListener : toConnector;
-        }
-
-        OneToOneRingBuffer outbound(final boolean isListening) {
-            return isListening ? toConnector : toListener;
-        }
-
-        boolean isPeerGone(final boolean isListening) {
-            return isListening ? isConnectorGone : isListenerGone;
-        }
-
-        void leave(final boolean isListening) {
-            if (isListening) {
-                isListenerGone = true;
-            } else {
-                isConnectorGone = true;
-            }
-            if (isListenerGone && isConnectorGone) {
-                memory.close();
-            }
-        }
-
-        private static int ringBytes(final int maxMessageBytes) {
-            return BitUtil.findNextPositivePowerOfTwo(MESSAGES_A_RING * maxMessageBytes);
-        }
-
-        private static OneToOneRingBuffer newRing(final int maxMessageBytes) {
-            final int capacity = ringBytes(maxMessageBytes);
-            return new OneToOneRingBuffer(new UnsafeBuffer(BufferUtil.allocateDirectAligned(
-                    capacity + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
-        }
+        link.closeSide(isServer);
+        node.remove(this);
     }
 }

@@ -2,15 +2,15 @@ package io.fizeau.transports.inproc;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.inproc.InprocConnection.InprocLink;
+import io.fizeau.transports.loop.PolledListener;
 import io.fizeau.transports.loop.PollingNode;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -19,15 +19,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the rings of its connections, one after the other. What closes may come from any thread, the rest from one. */
+/**
+ * A node that polls the ring buffers of its connections in sequence. Any thread may close; all other methods are
+ * confined to one thread.
+ */
 final class InprocNode extends PollingNode {
-    private final ArrayDeque<Opening> opening = new ArrayDeque<>(); // by the driving thread
+    private final ArrayDeque<PendingConnect> pendingConnects = new ArrayDeque<>(); // confined to the polling thread
 
-    /** A connection from here that has not reported yet, and whether somebody listens at its other end. */
-    private record Opening(InprocConnection connection, boolean isReachable) {}
+    /** A client connection whose result has not been reported yet. */
+    private record PendingConnect(InprocConnection connection, boolean isReachable) {}
 
-    InprocNode(final int maxMessageBytes, final Driving driving, final NodeContext context) {
-        super(maxMessageBytes, driving, context);
+    InprocNode(final int maxMessageBytes, final ThreadingMode threadingMode, final NodeContext context) {
+        super(maxMessageBytes, threadingMode, context);
     }
 
     @Override
@@ -45,13 +48,13 @@ final class InprocNode extends PollingNode {
         final InprocConnection connection =
                 new InprocConnection(this, link == null ? new InprocLink(channel) : link, false, handler);
         if (!add(connection)) {
-            throw closed();
+            throw closedException();
         }
-        opening.add(new Opening(connection, link != null));
+        pendingConnects.add(new PendingConnect(connection, link != null));
         return connection;
     }
 
-    void accepted(final InprocLink link, final ConnectionHandler handler) {
+    void onLinkAccepted(final InprocLink link, final ConnectionHandler handler) {
         final InprocConnection connection = new InprocConnection(this, link, true, handler);
         if (add(connection)) {
             connection.open();
@@ -59,14 +62,14 @@ final class InprocNode extends PollingNode {
     }
 
     @Override
-    protected int advance() {
+    protected int pollPendingConnects() {
         int count = 0;
-        for (Opening next = opening.poll(); next != null; next = opening.poll()) {
+        for (PendingConnect next = pendingConnects.poll(); next != null; next = pendingConnects.poll()) {
             count++;
             if (next.isReachable) {
                 next.connection.open();
             } else {
-                next.connection.refuse();
+                next.connection.closeUnreachable();
             }
         }
         return count;
@@ -76,18 +79,18 @@ final class InprocNode extends PollingNode {
         if (address instanceof Channel channel && channel.uri().startsWith(InprocTransport.SCHEME)) {
             return channel;
         }
-        throw TransportException.badRequest("address " + address.text() + " is not of the form that inproc uses: give "
+        throw TransportException.badRequest("address " + address.text() + " is not an inproc address: use "
                 + "inproc:name#stream, for example inproc:orders#1");
     }
 
-    /** A name in this JVM, and the links that wait there to be accepted. */
+    /** A listener registered in this JVM, with its accept queue. */
     private static final class InprocListener extends PolledListener {
-        private static final ConcurrentMap<Channel, InprocListener> NAMES = new ConcurrentHashMap<>();
+        private static final ConcurrentMap<Channel, InprocListener> LISTENERS = new ConcurrentHashMap<>();
 
         private final InprocNode node;
-        private final Queue<InprocLink> waiting = new ConcurrentLinkedQueue<>();
+        private final Queue<InprocLink> pendingLinks = new ConcurrentLinkedQueue<>();
 
-        private volatile boolean isClosed; // by whoever closes
+        private volatile boolean isClosed; // written by the closing thread
 
         private InprocListener(final InprocNode node, final Channel address, final ConnectionHandler handler) {
             super(node, address, handler);
@@ -96,7 +99,7 @@ final class InprocNode extends PollingNode {
 
         static InprocListener open(final InprocNode node, final Channel address, final ConnectionHandler handler) {
             final InprocListener listener = new InprocListener(node, address, handler);
-            if (NAMES.putIfAbsent(address, listener) != null) {
+            if (LISTENERS.putIfAbsent(address, listener) != null) {
                 throw new TransportException(
                         NextStep.RETRY, "address " + address.text() + " is taken: choose another name or stream");
             }
@@ -104,31 +107,32 @@ final class InprocNode extends PollingNode {
         }
 
         /**
-         * Asks for a connection.
+         * Queues a new link at the listener.
          *
          * @return the link, or null if no listener there has the same maxMessage, or the memory budget is exhausted.
          */
         static @Nullable InprocLink connect(final Channel address, final int maxMessageBytes) {
-            final InprocListener listener = NAMES.get(address);
+            final InprocListener listener = LISTENERS.get(address);
             if (listener == null || listener.node.maxMessageBytes() != maxMessageBytes) {
                 return null;
             }
             final InprocLink link;
             try {
                 link = new InprocLink(address, maxMessageBytes);
-            } catch (final MemoryBudget.ExceededException e) {
+            } catch (final MemoryBudgetExceededException e) {
                 listener.onRejected();
                 listener.node
                         .context()
                         .errors()
                         .onError(new TransportException(
-                                NextStep.GO_ON, "inproc refused a peer at " + address.text() + ": " + e.getMessage()));
+                                NextStep.CONTINUE,
+                                "inproc refused a peer at " + address.text() + ": " + e.getMessage()));
                 return null;
             }
-            listener.waiting.add(link);
+            listener.pendingLinks.add(link);
             if (listener.isClosed) {
-                // It may have turned everybody away before this one came.
-                link.leave(true);
+                // The listener may have drained its queue before this link was added.
+                link.closeSide(true);
             }
             return link;
         }
@@ -136,10 +140,10 @@ final class InprocNode extends PollingNode {
         @Override
         protected int accept() {
             int count = 0;
-            for (InprocLink link = waiting.poll(); link != null; link = waiting.poll()) {
+            for (InprocLink link = pendingLinks.poll(); link != null; link = pendingLinks.poll()) {
                 onAccepted();
                 count++;
-                node.accepted(link, handler());
+                node.onLinkAccepted(link, handler());
             }
             return count;
         }
@@ -147,11 +151,11 @@ final class InprocNode extends PollingNode {
         @Override
         public void close() {
             isClosed = true;
-            NAMES.remove(address(), this);
-            for (InprocLink link = waiting.poll(); link != null; link = waiting.poll()) {
-                link.leave(true);
+            LISTENERS.remove(address(), this);
+            for (InprocLink link = pendingLinks.poll(); link != null; link = pendingLinks.poll()) {
+                link.closeSide(true);
             }
-            node.forget(this);
+            node.remove(this);
         }
     }
 }

@@ -14,32 +14,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Two of Agrona's one-to-one rings for each connection, between two nodes of one JVM. It copies a message in and hands it out in
- * place, so what a benchmark shows for it is what the harness costs: the noise floor.
+ * An in-process transport with two Agrona one-to-one ring buffers per connection. It copies a message once and delivers
+ * it in place, so its results show the overhead of the harness: the noise floor.
  *
- * <p>Addresses are channels of the form {@code inproc:name#stream}, seen by all nodes of the JVM. A connection opens as soon as
- * somebody listens, as TCP's does, before the other node has accepted it.
+ * <p>Addresses have the form {@code inproc:name#stream} and are visible to all nodes in the JVM. As with TCP, a
+ * connection opens as soon as a listener exists, before the server accepts it.
  */
 public final class InprocTransport extends BaseTransport {
-    /** Scheme of its addresses. */
+    /** The address scheme. */
     static final String SCHEME = "inproc:";
 
-    /** The longest message. */
+    /** The max message length. */
     static final Option<Integer> MAX_MESSAGE = Option.bytes(
             "maxMessage",
             64 << 10,
             64,
             16 << 20,
-            "longest message in bytes; each of a connection's two rings holds at least eight of them");
+            "max message length in bytes; each of a connection's two ring buffers holds at least eight such messages");
 
-    /** A driven end polls at least every 100 ms, and finds the other's mark then; twice that, for a slow machine. */
+    /** A node polls at least every 100 ms and then sees the peer's closed flag. Doubled for slow hosts. */
     private static final long LIVENESS_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final AtomicInteger ADDRESS_COUNTER = new AtomicInteger();
 
     /** For the service loader. */
     public InprocTransport() {
-        super("inproc", "two rings in one JVM: the noise floor of the harness, not a competitor", List.of(MAX_MESSAGE));
+        super(
+                "inproc",
+                "ring buffers in one JVM: the noise floor of the harness, not a competitor",
+                List.of(MAX_MESSAGE));
     }
 
     @Override
@@ -49,11 +52,12 @@ public final class InprocTransport extends BaseTransport {
 
     @Override
     public Address loopbackAddress(final Settings settings) {
-        return new Channel(SCHEME + "any-" + NAMES.incrementAndGet(), 0);
+        return new Channel(SCHEME + "any-" + ADDRESS_COUNTER.incrementAndGet(), 0);
     }
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return driven(new InprocNode(settings.get(MAX_MESSAGE), drivingOf(settings), context), settings, context);
+        return applyThreadingMode(
+                new InprocNode(settings.get(MAX_MESSAGE), threadingModeOf(settings), context), settings, context);
     }
 }

@@ -1,4 +1,4 @@
-/** Two rings in one JVM: what the harness itself costs, never a competitor. */
+/** An in-process ring buffer transport that measures the overhead of the harness. */
 @NullMarked
 package io.fizeau.transports.inproc;
 

@@ -1,4 +1,4 @@
-/** The folder that holds what an end proves itself with: a key and its certificate for TLS, a pre-shared key for sealed messages. */
+/** The key directory: a private key and certificate for TLS, and a pre-shared key for the AEAD layers. */
 @NullMarked
 package io.fizeau.transports.keys;
 

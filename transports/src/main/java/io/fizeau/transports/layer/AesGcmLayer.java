@@ -1,19 +1,17 @@
 package io.fizeau.transports.layer;
 
-import io.fizeau.transports.layer.SealLayer.SealLimits;
-
-/** The layer {@code aes-gcm}: messages sealed with AES-256-GCM. */
-public final class AesGcmLayer extends SealLayer {
+/** The {@code aes-gcm} layer, which encrypts messages with AES-256-GCM. */
+public final class AesGcmLayer extends AeadLayer {
     /** Found by the service loader. */
     public AesGcmLayer() {
-        this(SealLimits.DEFAULT);
+        this(AeadLimits.DEFAULT);
     }
 
-    AesGcmLayer(final SealLimits limits) {
+    AesGcmLayer(final AeadLimits limits) {
         super(
                 "aes-gcm",
-                "each message sealed with AES-256-GCM, with a pre-shared key; fast where the processor has AES",
-                Suite.AES_GCM,
+                "encrypts each message with AES-256-GCM and a pre-shared key; fast on CPUs with AES instructions",
+                AeadCipherSuite.AES_GCM,
                 limits);
     }
 }

@@ -2,14 +2,15 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.layer.LayeredAcceptHandler;
 import io.fizeau.core.layer.LayeredConnection;
-import io.fizeau.core.layer.Refusals;
-import io.fizeau.core.layer.Refusals.Tally;
+import io.fizeau.core.layer.RejectionCounters;
+import io.fizeau.core.layer.RejectionReporter;
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -35,8 +36,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds messages back for a moment, and sends them together as one. Each has four bytes with its length before it. A batch leaves when it is
- * full, or when its first message has waited for the delay; {@link Connection#flush} does not shorten it.
+ * Coalesces messages into batches, each message with a 4-byte length prefix. A batch is sent when it is full or its
+ * first message has waited for the delay; {@link Connection#flush} does not send it earlier.
  */
 public final class BatchLayer extends NamedLayer {
     static final Option<Duration> DELAY = Option.duration(
@@ -44,24 +45,24 @@ public final class BatchLayer extends NamedLayer {
             Duration.ofNanos(50_000),
             Duration.ZERO,
             Duration.ofSeconds(1),
-            "how long a message may wait for others");
-    /** The length at which a batch leaves. */
+            "max time that a message waits for its batch to fill");
+    /** The batch size that triggers a send. */
     public static final Option<Integer> BYTES =
-            Option.integer("bytes", 8 << 10, 64, 1 << 20, "a batch of this length leaves at once");
+            Option.integer("bytes", 8 << 10, 64, 1 << 20, "batch size in bytes that triggers a send");
 
     private static final int LENGTH_BYTES = Integer.BYTES;
 
     /** Found by the service loader. */
     public BatchLayer() {
-        super("batch", "messages that wait for each other for a moment, and travel together", DELAY, BYTES);
+        super("batch", "coalesces messages into batches by size and delay", DELAY, BYTES);
     }
 
     @Override
     public Guarantees guarantees(final Settings settings, final Guarantees below) {
         if (!below.has(Guarantee.KEEPS_BOUNDARIES) || below.maxMessageBytes() <= LENGTH_BYTES) {
             throw TransportException.badRequest(
-                    "layer batch needs a transport that keeps the boundaries of messages of more than " + LENGTH_BYTES
-                            + " bytes");
+                    "layer batch needs a transport that preserves message boundaries and carries more than "
+                            + LENGTH_BYTES + " bytes");
         }
         return below.withMaxMessageBytes(below.maxMessageBytes() - LENGTH_BYTES);
     }
@@ -78,42 +79,45 @@ public final class BatchLayer extends NamedLayer {
     }
 
     @Override
-    public Node wrap(final Settings settings, final Guarantees promised, final Node below, final NodeContext context) {
-        return new BatchNode(settings, promised, below, context);
+    public Node wrap(
+            final Settings settings, final Guarantees guarantees, final Node below, final NodeContext context) {
+        return new BatchNode(settings, guarantees, below, context);
     }
 
-    /** Knows which connections hold something back. */
+    /** Tracks the connections with pending batches and flushes them on time. */
     private static final class BatchNode implements Node {
         private final Node below;
-        private final Guarantees promised;
+        private final Guarantees guarantees;
         private final NodeContext context;
         private final long delayNs;
         private final int batchBytes;
-        /** Whether a poll sleeps, and no other thread may send meanwhile. */
-        private final boolean isSleeping;
+        /** Whether polls block and no other thread may send meanwhile. */
+        private final boolean flushesBeforeBlockingPoll;
 
         private final Object lock = new Object();
-        private List<BatchConnection> holding = new ArrayList<>(); // under the lock
-        private List<BatchConnection> pushing = new ArrayList<>(); // under the lock; empty but for who pushes
-        private volatile boolean isHolding;
+        private List<BatchConnection> pendingConnections = new ArrayList<>(); // guarded by lock
+        private List<BatchConnection> flushingConnections =
+                new ArrayList<>(); // swapped under lock; non-empty only during a flush
+        private volatile boolean hasPending;
         private volatile boolean isClosed;
-        private volatile @Nullable Thread pusher; // written under the lock
-        private int room = Integer.MAX_VALUE; // how many messages the poll may still deliver
+        private volatile @Nullable Thread flusher; // written under lock
+        private int remainingLimit = Integer.MAX_VALUE; // messages that the current poll may still deliver
 
-        BatchNode(final Settings settings, final Guarantees promised, final Node below, final NodeContext context) {
+        BatchNode(final Settings settings, final Guarantees guarantees, final Node below, final NodeContext context) {
             this.below = below;
-            this.promised = promised;
+            this.guarantees = guarantees;
             this.context = context;
             this.delayNs = settings.get(DELAY).toNanos();
-            this.batchBytes = batchBytes(settings, promised);
-            this.isSleeping = promised.has(Guarantee.BLOCKING_DELIVERY) && !promised.has(Guarantee.CONCURRENT_SEND);
+            this.batchBytes = batchBytes(settings, guarantees);
+            this.flushesBeforeBlockingPoll =
+                    guarantees.has(Guarantee.BLOCKING_DELIVERY) && !guarantees.has(Guarantee.CONCURRENT_SEND);
         }
 
         @Override
         public Listener listen(final Address address, final ConnectionHandler handler) {
-            final Tally tally = new Tally();
-            return tally.around(below.listen(
-                    address, new LayeredConnection.Accepting(() -> new BatchConnection(this, handler, tally))));
+            final RejectionCounters listenerCounters = new RejectionCounters();
+            return listenerCounters.decorate(below.listen(
+                    address, new LayeredAcceptHandler(() -> new BatchConnection(this, handler, listenerCounters))));
         }
 
         @Override
@@ -125,81 +129,82 @@ public final class BatchLayer extends NamedLayer {
 
         @Override
         public int poll(final int limit) {
-            if (pusher == null) {
-                push(isSleeping);
+            if (flusher == null) {
+                flushBatches(flushesBeforeBlockingPoll);
             }
-            room = limit;
+            remainingLimit = limit;
             final int work = below.poll(limit);
-            final int delivered = limit - room;
-            room = Integer.MAX_VALUE;
+            final int delivered = limit - remainingLimit;
+            remainingLimit = Integer.MAX_VALUE;
             return Math.max(work, delivered);
         }
 
-        /** Minds a connection that has begun to hold something back. */
-        void hold(final BatchConnection connection) {
+        /** Schedules a connection that has a pending batch. */
+        void schedule(final BatchConnection connection) {
             synchronized (lock) {
-                if (!connection.isListed) {
-                    connection.isListed = true;
-                    holding.add(connection);
-                    isHolding = true;
+                if (!connection.isScheduled) {
+                    connection.isScheduled = true;
+                    pendingConnections.add(connection);
+                    hasPending = true;
                 }
-                if (connection.isPushedByThread()) {
-                    if (pusher == null && !isClosed) {
-                        pushing = new ArrayList<>(); // a poll may still go through the old one
-                        pusher = context.threads(ThreadRole.worker("batch-flusher"))
-                                .newThread(this::run);
-                        pusher.start();
+                if (connection.needsFlusherThread()) {
+                    if (flusher == null && !isClosed) {
+                        flushingConnections = new ArrayList<>(); // a poll may still be iterating over the old list
+                        flusher = context.threads(ThreadRole.worker("batch-flusher"))
+                                .newThread(this::runFlusher);
+                        flusher.start();
                     }
-                    LockSupport.unpark(pusher);
+                    LockSupport.unpark(flusher);
                 }
             }
         }
 
         /**
-         * Sends what has waited long enough, or all. By one thread: the one that polls, or the one that is there for this. It has no lock
-         * while it sends, because that may wait for a peer.
+         * Sends expired batches, or all batches if forced. Called by either the polling thread or the flusher thread.
+         * It holds no node lock while sending, because a send may block on the peer.
          *
-         * @return for how long the next batch may still wait, in ns; {@link Long#MAX_VALUE} if there is none.
+         * @return the nanoseconds until the next batch is due, or {@link Long#MAX_VALUE} if there is none.
          */
-        private long push(final boolean isAll) {
-            long leastNs = Long.MAX_VALUE;
-            if (isHolding) {
-                final List<BatchConnection> taken;
+        private long flushBatches(final boolean isForced) {
+            long minWaitNs = Long.MAX_VALUE;
+            if (hasPending) {
+                final List<BatchConnection> connections;
                 synchronized (lock) {
-                    if (pusher != null && pusher != Thread.currentThread()) {
-                        // It has begun since this poll did. A send may wait for the peer, and the peer for this poll.
-                        return leastNs;
+                    if (flusher != null && flusher != Thread.currentThread()) {
+                        // The flusher started during this poll. Sending here could deadlock: the send waits for the
+                        // peer, and the peer for this poll.
+                        return minWaitNs;
                     }
-                    taken = holding;
-                    holding = pushing;
-                    pushing = taken;
-                    isHolding = false;
-                    taken.forEach(BatchConnection::forget);
+                    connections = pendingConnections;
+                    pendingConnections = flushingConnections;
+                    flushingConnections = connections;
+                    hasPending = false;
+                    connections.forEach(BatchConnection::unschedule);
                 }
                 final long nowNs = System.nanoTime();
-                for (int i = 0; i < taken.size(); i++) {
-                    final long waitsNs = taken.get(i).push(nowNs, isAll);
-                    if (waitsNs != BatchConnection.EMPTY) {
-                        leastNs = Math.min(leastNs, waitsNs);
-                        hold(taken.get(i));
+                for (int i = 0; i < connections.size(); i++) {
+                    final long waitNs = connections.get(i).flushBatch(nowNs, isForced);
+                    if (waitNs != BatchConnection.EMPTY) {
+                        minWaitNs = Math.min(minWaitNs, waitNs);
+                        schedule(connections.get(i));
                     }
                 }
-                taken.clear();
+                connections.clear();
             }
-            return leastNs;
+            return minWaitNs;
         }
 
-        /** Where no poll comes in time. */
-        private void run() {
-            long waitsNs = push(false);
-            // Asked after each push, because waiting for its locks takes the wake-up by close().
+        /** Runs the flusher thread, which is needed where polls cannot flush on time. */
+        private void runFlusher() {
+            long waitNs = flushBatches(false);
+            // Check after each flush, because waiting for a lock can consume the unpark permit from close().
             while (!isClosed) {
-                if (waitsNs == Long.MAX_VALUE && !isHolding) {
+                if (waitNs == Long.MAX_VALUE && !hasPending) {
                     LockSupport.park(this);
                 } else {
-                    LockSupport.parkNanos(this, Math.min(waitsNs, delayNs));
+                    LockSupport.parkNanos(this, Math.min(waitNs, delayNs));
                 }
-                waitsNs = push(false);
+                waitNs = flushBatches(false);
             }
         }
 
@@ -207,14 +212,14 @@ public final class BatchLayer extends NamedLayer {
         public void close() {
             isClosed = true;
             below.close();
-            final Thread last;
+            final Thread thread;
             synchronized (lock) {
-                last = pusher;
+                thread = flusher;
             }
-            if (last != null && last != Thread.currentThread()) {
-                LockSupport.unpark(last);
+            if (thread != null && thread != Thread.currentThread()) {
+                LockSupport.unpark(thread);
                 try {
-                    last.join();
+                    thread.join();
                 } catch (final InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
@@ -222,30 +227,36 @@ public final class BatchLayer extends NamedLayer {
         }
     }
 
-    /** The sending side is under the lock, because the node may send beside its user. */
+    /**
+     * A batching connection. A lock guards the send state, because the node may flush concurrently with the
+     * application.
+     */
     private static final class BatchConnection extends LayeredConnection {
         static final long EMPTY = -1;
-        private static final long AGAIN_NS = TimeUnit.MICROSECONDS.toNanos(50);
+        private static final long RETRY_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
         private final BatchNode node;
-        private final Refusals refusals;
-        private volatile boolean isRefused; // the delivering or the sending thread
+        private final RejectionReporter rejections;
+        private volatile boolean isRejected; // written by the delivering or the sending thread
         private final ReentrantLock lock = new ReentrantLock();
         private final MemoryAccount memory = new MemoryAccount();
         private final UnsafeBuffer batch = new UnsafeBuffer(new byte[0]);
-        private int held; // bytes
-        private long dueNs;
-        private boolean isListed; // under the node's lock
+        private int pendingBytes;
+        private long deadlineNs;
+        private boolean isScheduled; // guarded by the node's lock
 
-        // The delivering thread
-        private int delivered; // bytes of the batch that the handler was given before it refused one
-        private int room; // how many messages its own poll may still deliver
-        private boolean isPolled;
+        // Confined to the delivering thread.
+        private int deliveredBytes; // offset at which delivery of the batch resumes after a RETRY
+        private int remainingLimit; // messages that this connection's current poll may still deliver
+        private boolean isPolling;
 
-        BatchConnection(final BatchNode node, final ConnectionHandler handler, final @Nullable Tally tally) {
+        BatchConnection(
+                final BatchNode node,
+                final ConnectionHandler handler,
+                final @Nullable RejectionCounters listenerCounters) {
             super(handler);
             this.node = node;
-            this.refusals = new Refusals("batch", node.context, tally);
+            this.rejections = new RejectionReporter("batch", node.context, listenerCounters);
         }
 
         @Override
@@ -253,34 +264,38 @@ public final class BatchLayer extends NamedLayer {
             return below().maxMessageBytes() - LENGTH_BYTES;
         }
 
-        /** Whether the transport's own threads, or a poll that sleeps, leave it to another one to send in time. */
-        boolean isPushedByThread() {
-            return node.promised.has(Guarantee.CONCURRENT_SEND)
-                    && (driving() == Driving.OWN || node.promised.has(Guarantee.BLOCKING_DELIVERY));
+        /**
+         * Returns whether a flusher thread must send on time, because the transport has internal threads or blocking
+         * polls.
+         */
+        boolean needsFlusherThread() {
+            return node.guarantees.has(Guarantee.CONCURRENT_SEND)
+                    && (threadingMode() == ThreadingMode.INTERNAL || node.guarantees.has(Guarantee.BLOCKING_DELIVERY));
         }
 
         @Override
         public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-            final Connection to = below();
-            final ConnectionState state = to.state();
+            final Connection target = below();
+            final ConnectionState state = target.state();
             if (state != ConnectionState.OPEN || length > maxMessageBytes()) {
-                return refused(state);
+                return rejectionStatus(state);
             }
             try {
-                return append(to, buffer, offset, length);
-            } catch (final MemoryBudget.ExceededException e) {
-                isRefused = true;
-                refusals.refuse(to, e.getMessage());
+                return append(target, buffer, offset, length);
+            } catch (final MemoryBudgetExceededException e) {
+                isRejected = true;
+                rejections.reject(target, e.getMessage());
                 return SendStatus.CLOSED;
             }
         }
 
-        private SendStatus append(final Connection to, final DirectBuffer buffer, final int offset, final int length) {
+        private SendStatus append(
+                final Connection target, final DirectBuffer buffer, final int offset, final int length) {
             final boolean isFirst;
             lock.lock();
             try {
-                if (held > 0 && held + LENGTH_BYTES + length > batch.capacity()) {
-                    final SendStatus status = sendBatch(to);
+                if (pendingBytes > 0 && pendingBytes + LENGTH_BYTES + length > batch.capacity()) {
+                    final SendStatus status = sendBatch(target);
                     if (status != SendStatus.ACCEPTED) {
                         return status;
                     }
@@ -288,51 +303,53 @@ public final class BatchLayer extends NamedLayer {
                 if (batch.capacity() < LENGTH_BYTES + length) {
                     batch.wrap(memory.replace(batch.byteArray(), Math.max(node.batchBytes, LENGTH_BYTES + length)));
                 }
-                batch.putInt(held, length, ByteOrder.LITTLE_ENDIAN);
-                batch.putBytes(held + LENGTH_BYTES, buffer, offset, length);
-                isFirst = held == 0;
-                held += LENGTH_BYTES + length;
+                batch.putInt(pendingBytes, length, ByteOrder.LITTLE_ENDIAN);
+                batch.putBytes(pendingBytes + LENGTH_BYTES, buffer, offset, length);
+                isFirst = pendingBytes == 0;
+                pendingBytes += LENGTH_BYTES + length;
                 if (isFirst) {
-                    dueNs = System.nanoTime() + node.delayNs;
+                    deadlineNs = System.nanoTime() + node.delayNs;
                 }
-                if (held >= node.batchBytes || node.delayNs == 0) {
-                    sendBatch(to); // if it is not taken, it stays
+                if (pendingBytes >= node.batchBytes || node.delayNs == 0) {
+                    sendBatch(target); // the batch stays pending on back pressure
                 }
             } finally {
                 lock.unlock();
             }
             if (isFirst) {
-                node.hold(this);
+                node.schedule(this);
             }
             return SendStatus.ACCEPTED;
         }
 
-        /** Under the node's lock. */
-        void forget() {
-            isListed = false;
+        /** Requires the node's lock. */
+        void unschedule() {
+            isScheduled = false;
         }
 
-        private SendStatus sendBatch(final Connection to) {
-            final SendStatus status = to.send(batch, 0, held);
+        private SendStatus sendBatch(final Connection target) {
+            final SendStatus status = target.send(batch, 0, pendingBytes);
             if (status == SendStatus.ACCEPTED) {
-                held = 0;
+                pendingBytes = 0;
             }
             return status;
         }
 
-        /** {@return for how long it may still wait, in ns, or {@link #EMPTY}} */
-        long push(final long nowNs, final boolean isAll) {
-            final Connection to = below();
+        /**
+         * Sends the batch if it is due or forced. Returns the nanoseconds until the next attempt, or {@link #EMPTY}.
+         */
+        long flushBatch(final long nowNs, final boolean isForced) {
+            final Connection target = below();
             lock.lock();
             try {
-                if (held > 0 && to.state() == ConnectionState.OPEN) {
-                    if (!isAll && nowNs - dueNs < 0) {
-                        return dueNs - nowNs;
+                if (pendingBytes > 0 && target.state() == ConnectionState.OPEN) {
+                    if (!isForced && nowNs - deadlineNs < 0) {
+                        return deadlineNs - nowNs;
                     }
-                    if (sendBatch(to) == SendStatus.BACK_PRESSURED) {
-                        return AGAIN_NS;
+                    if (sendBatch(target) == SendStatus.BACK_PRESSURED) {
+                        return RETRY_NS;
                     }
-                    to.flush();
+                    target.flush();
                 }
                 return EMPTY;
             } finally {
@@ -342,52 +359,52 @@ public final class BatchLayer extends NamedLayer {
 
         @Override
         public SendStatus flush() {
-            return push(System.nanoTime(), false) == EMPTY ? below().flush() : SendStatus.BACK_PRESSURED;
+            return flushBatch(System.nanoTime(), false) == EMPTY ? below().flush() : SendStatus.BACK_PRESSURED;
         }
 
         @Override
         public SendStatus shutdownOutput() {
-            return push(System.nanoTime(), true) == EMPTY ? below().shutdownOutput() : SendStatus.BACK_PRESSURED;
+            return flushBatch(System.nanoTime(), true) == EMPTY ? below().shutdownOutput() : SendStatus.BACK_PRESSURED;
         }
 
         @Override
         public int poll(final int limit) {
-            if (!isPushedByThread()) { // else a send that waits would keep it from reading
-                push(System.nanoTime(), node.isSleeping);
+            if (!needsFlusherThread()) { // otherwise a blocked send would stall reading
+                flushBatch(System.nanoTime(), node.flushesBeforeBlockingPoll);
             }
-            isPolled = true;
-            room = limit;
+            isPolling = true;
+            remainingLimit = limit;
             final int work = below().poll(limit);
-            isPolled = false;
-            return Math.max(work, limit - room);
+            isPolling = false;
+            return Math.max(work, limit - remainingLimit);
         }
 
         @Override
         public Delivery onMessage(
                 final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-            while (delivered < length) {
-                final int bytes = delivered + LENGTH_BYTES > length
+            while (deliveredBytes < length) {
+                final int bytes = deliveredBytes + LENGTH_BYTES > length
                         ? -1
-                        : buffer.getInt(offset + delivered, ByteOrder.LITTLE_ENDIAN);
-                if (bytes < 0 || bytes > length - delivered - LENGTH_BYTES) {
-                    isRefused = true;
-                    refusals.refuse(connection, "what the peer sent is no batch: give both ends the same layers");
+                        : buffer.getInt(offset + deliveredBytes, ByteOrder.LITTLE_ENDIAN);
+                if (bytes < 0 || bytes > length - deliveredBytes - LENGTH_BYTES) {
+                    isRejected = true;
+                    rejections.reject(connection, "the peer sent a malformed batch: use the same layers on both sides");
                     break;
                 }
-                if (!hasRoom()
-                        || handler().onMessage(this, buffer, offset + delivered + LENGTH_BYTES, bytes)
+                if (!canDeliver()
+                        || handler().onMessage(this, buffer, offset + deliveredBytes + LENGTH_BYTES, bytes)
                                 == Delivery.RETRY) {
                     return Delivery.RETRY;
                 }
-                take();
-                delivered += LENGTH_BYTES + bytes;
+                countDelivery();
+                deliveredBytes += LENGTH_BYTES + bytes;
                 if (connection.state() == ConnectionState.CLOSED) {
-                    break; // by the handler
+                    break; // closed by the handler
                 }
             }
-            delivered = 0;
-            if (driving() == Driving.OWN && !node.promised.has(Guarantee.CONCURRENT_SEND)) {
-                push(System.nanoTime(), true); // only callbacks may send
+            deliveredBytes = 0;
+            if (threadingMode() == ThreadingMode.INTERNAL && !node.guarantees.has(Guarantee.CONCURRENT_SEND)) {
+                flushBatch(System.nanoTime(), true); // only callbacks may send
             }
             return Delivery.CONSUMED;
         }
@@ -405,18 +422,20 @@ public final class BatchLayer extends NamedLayer {
         }
 
         private CloseReason translate(final CloseReason reason) {
-            return isRefused && reason == CloseReason.LOCAL ? CloseReason.PROTOCOL_ERROR : reason;
+            return isRejected && reason == CloseReason.LOCAL ? CloseReason.PROTOCOL_ERROR : reason;
         }
 
-        private boolean hasRoom() {
-            return isPolled ? room > 0 : driving() == Driving.OWN || node.room > 0;
+        private boolean canDeliver() {
+            return isPolling
+                    ? remainingLimit > 0
+                    : threadingMode() == ThreadingMode.INTERNAL || node.remainingLimit > 0;
         }
 
-        private void take() {
-            if (isPolled) {
-                room--;
-            } else if (driving() == Driving.CALLER) {
-                node.room--;
+        private void countDelivery() {
+            if (isPolling) {
+                remainingLimit--;
+            } else if (threadingMode() == ThreadingMode.CALLER) {
+                node.remainingLimit--;
             }
         }
     }

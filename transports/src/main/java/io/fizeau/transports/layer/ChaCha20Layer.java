@@ -1,15 +1,17 @@
 package io.fizeau.transports.layer;
 
-import io.fizeau.transports.layer.SealLayer.SealLimits;
-
-/** The layer {@code chacha20}: messages sealed with ChaCha20-Poly1305. */
-public final class ChaCha20Layer extends SealLayer {
+/** The {@code chacha20} layer, which encrypts messages with ChaCha20-Poly1305. */
+public final class ChaCha20Layer extends AeadLayer {
     /** Found by the service loader. */
     public ChaCha20Layer() {
-        this(SealLimits.DEFAULT);
+        this(AeadLimits.DEFAULT);
     }
 
-    ChaCha20Layer(final SealLimits limits) {
-        super("chacha20", "each message sealed with ChaCha20-Poly1305, with a pre-shared key", Suite.CHACHA20, limits);
+    ChaCha20Layer(final AeadLimits limits) {
+        super(
+                "chacha20",
+                "encrypts each message with ChaCha20-Poly1305 and a pre-shared key",
+                AeadCipherSuite.CHACHA20,
+                limits);
     }
 }

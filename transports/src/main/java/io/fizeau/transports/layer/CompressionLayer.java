@@ -5,7 +5,7 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -33,50 +33,54 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compresses each message by itself. What does not shrink travels as it is, with one byte before it. What has shrunk has five: 1, and the
- * length of the message.
+ * Compresses each message independently. A message that does not shrink is sent uncompressed after a 1-byte header. A
+ * compressed message has a 5-byte header: the value 1 and the original length.
  */
 public abstract class CompressionLayer extends NamedLayer implements TransformLayer {
-    static final Option<Integer> LEVEL_OF_ZSTD =
-            Option.integer("level", 1, -7, 19, "a higher one is slower and compresses better");
-    static final Option<Integer> LEVEL_OF_DEFLATE =
-            Option.integer("level", 6, 1, 9, "a higher one is slower and compresses better");
-    static final Option<String> DICTIONARY = Option.text(
-            "dictionary",
-            "",
-            "a file that 'zstd --train' has made of such messages, the same at both ends; empty for none");
+    static final Option<Integer> ZSTD_LEVEL =
+            Option.integer("level", 1, -7, 19, "compression level; higher is slower and compresses better");
+    static final Option<Integer> DEFLATE_LEVEL =
+            Option.integer("level", 6, 1, 9, "compression level; higher is slower and compresses better");
+    static final Option<String> DICTIONARY =
+            Option.text("dictionary", "", "dictionary file from 'zstd --train'; must match the peer; empty for none");
 
-    /** For the layers here. */
     CompressionLayer(final String name, final String description, final Option<?>... options) {
         super(name, description, options);
     }
 
-    /** {@return what makes a method for each end of each connection} */
-    abstract Supplier<Method> methods(Settings settings);
+    /** Returns a supplier of the codec for each side of each connection. */
+    abstract Supplier<CompressionCodec> codecFactory(Settings settings);
 
     @Override
     public final TransformSource source(final Settings settings, final Guarantees below) {
-        final Supplier<Method> maker = methods(settings);
-        final int longestBytes = below.maxMessageBytes();
-        final Decoded refused = below.has(Guarantee.RELIABLE) ? Decoded.REJECTED : Decoded.DROPPED;
-        return isConnecting -> new Compression(maker.get(), longestBytes, refused);
+        final Supplier<CompressionCodec> factory = codecFactory(settings);
+        final int maxMessageBytes = below.maxMessageBytes();
+        final DecodeResult invalidResult = below.has(Guarantee.RELIABLE) ? DecodeResult.REJECTED : DecodeResult.DROPPED;
+        return isClient -> new CompressionTransform(factory.get(), maxMessageBytes, invalidResult);
     }
 
     @Override
-    public final int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public final int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return 1;
     }
 
-    /** A way to compress, for one end of one connection. {@link #compress} and {@link #decompress} may be used by two threads at once. */
-    interface Method extends AutoCloseable {
-        /** {@return the longest outcome for so many bytes} */
-        int longest(int messageBytes);
+    /**
+     * The compression codec of one side of a connection. Two threads may call {@link #compress} and {@link #decompress}
+     * concurrently.
+     */
+    interface CompressionCodec extends AutoCloseable {
+        /** Returns the worst-case compressed length of a message. */
+        int maxCompressedLength(int messageBytes);
 
-        /** {@return the length of the outcome} */
-        int compress(byte[] message, int length, byte[] to);
+        /** Compresses a message and returns the compressed length. */
+        int compress(byte[] message, int length, byte[] output);
 
-        /** {@return the length of the message} @throws IOException if it is none, or is longer than there is room. */
-        int decompress(byte[] compressed, int length, byte[] to, int room) throws IOException;
+        /**
+         * Decompresses a message and returns its length.
+         *
+         * @throws IOException if the input is malformed or the message exceeds {@code maxLength}.
+         */
+        int decompress(byte[] compressed, int length, byte[] output, int maxLength) throws IOException;
 
         /** Returns an upper bound of the native memory that compression of such a message retains, in bytes. */
         default long compressorBytes(final int messageBytes) {
@@ -92,92 +96,100 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         default void close() {}
     }
 
-    /** One end of a connection. Each direction has a lock, because whoever closes frees the memory of both. */
-    static final class Compression implements Transform {
+    /**
+     * The transform of one side of a connection. Each direction has a lock, because any thread may close it and free
+     * the native memory of both.
+     */
+    static final class CompressionTransform implements Transform {
         private static final byte PLAIN = 0;
         private static final byte COMPRESSED = 1;
         private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-        private final Method method;
-        private final int longestBytes;
-        private final Decoded refused;
+        private final CompressionCodec codec;
+        private final int maxMessageBytes;
+        private final DecodeResult invalidResult;
         private final MemoryAccount memory = new MemoryAccount();
-        private final Object sending = new Object();
-        private final Object receiving = new Object();
-        private boolean isClosed; // under both
+        private final Object compressLock = new Object();
+        private final Object decompressLock = new Object();
+        private boolean isClosed; // written under both locks
 
-        private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]); // the last one that was sent
+        private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]); // the last encoded message
         private int messageBytes;
-        private byte[] outcome = new byte[0];
-        private byte @Nullable [] target; // where the outcome was written to, until it is accepted
+        private byte[] compressOutput = new byte[0];
+        private byte @Nullable [] pendingTarget; // holds the encoded message until the transport accepts it
         private int encodedBytes;
         private long compressorBytes;
 
-        private byte[] arrived = new byte[0];
-        private byte[] opened = new byte[0];
+        private byte[] decompressInput = new byte[0];
+        private byte[] decompressOutput = new byte[0];
         private boolean isDecompressorReserved;
-        private String complaint = "";
+        private String rejectionReason = "";
 
-        Compression(final Method method, final int longestBytes, final Decoded refused) {
-            this.method = method;
-            this.longestBytes = longestBytes;
-            this.refused = refused;
+        CompressionTransform(
+                final CompressionCodec codec, final int maxMessageBytes, final DecodeResult invalidResult) {
+            this.codec = codec;
+            this.maxMessageBytes = maxMessageBytes;
+            this.invalidResult = invalidResult;
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // whether it is the same memory
-        public int encode(final DirectBuffer from, final int offset, final int length, final MutableDirectBuffer to) {
-            if (target != null && target == to.byteArray() && isLast(from, offset, length)) {
-                return encodedBytes; // the transport did not take it the first time
+        @SuppressWarnings("ReferenceEquality") // compares array identity
+        public int encode(
+                final DirectBuffer source, final int offset, final int length, final MutableDirectBuffer output) {
+            if (pendingTarget != null
+                    && pendingTarget == output.byteArray()
+                    && equalsLastMessage(source, offset, length)) {
+                return encodedBytes; // retry after back pressure: reuse the encoded message
             }
-            if (outcome.length == 0 || message.capacity() < length) {
+            if (compressOutput.length == 0 || message.capacity() < length) {
                 growCompressor(BitUtil.findNextPositivePowerOfTwo(Math.max(1, length)));
             }
-            from.getBytes(offset, message, 0, length);
+            source.getBytes(offset, message, 0, length);
             messageBytes = length;
             final int compressedBytes = compress(length);
             if (HEADER_BYTES + compressedBytes <= length) {
-                to.putByte(0, COMPRESSED);
-                to.putInt(1, length, ByteOrder.LITTLE_ENDIAN);
-                to.putBytes(HEADER_BYTES, outcome, 0, compressedBytes);
+                output.putByte(0, COMPRESSED);
+                output.putInt(1, length, ByteOrder.LITTLE_ENDIAN);
+                output.putBytes(HEADER_BYTES, compressOutput, 0, compressedBytes);
                 encodedBytes = HEADER_BYTES + compressedBytes;
             } else {
-                to.putByte(0, PLAIN);
-                to.putBytes(1, message, 0, length);
+                output.putByte(0, PLAIN);
+                output.putBytes(1, message, 0, length);
                 encodedBytes = 1 + length;
             }
-            target = to.byteArray();
+            pendingTarget = output.byteArray();
             return encodedBytes;
         }
 
         private void growCompressor(final int capacityBytes) {
-            final long neededBytes = method.compressorBytes(capacityBytes);
+            final long neededBytes = codec.compressorBytes(capacityBytes);
             if (neededBytes > compressorBytes) {
                 memory.reserve(0, neededBytes - compressorBytes);
                 compressorBytes = neededBytes;
             }
-            outcome = memory.replace(outcome, Math.max(outcome.length, method.longest(capacityBytes)));
+            compressOutput = memory.replace(
+                    compressOutput, Math.max(compressOutput.length, codec.maxCompressedLength(capacityBytes)));
             message.wrap(memory.ensureCapacity(message.byteArray(), capacityBytes));
         }
 
         private int compress(final int length) {
-            synchronized (sending) {
-                return isClosed ? length : method.compress(message.byteArray(), length, outcome);
+            synchronized (compressLock) {
+                return isClosed ? length : codec.compress(message.byteArray(), length, compressOutput);
             }
         }
 
-        private boolean isLast(final DirectBuffer from, final int offset, final int length) {
+        private boolean equalsLastMessage(final DirectBuffer source, final int offset, final int length) {
             if (length != messageBytes) {
                 return false;
             }
-            int at = 0;
-            for (; at + Long.BYTES <= length; at += Long.BYTES) {
-                if (from.getLong(offset + at) != message.getLong(at)) {
+            int index = 0;
+            for (; index + Long.BYTES <= length; index += Long.BYTES) {
+                if (source.getLong(offset + index) != message.getLong(index)) {
                     return false;
                 }
             }
-            for (; at < length; at++) {
-                if (from.getByte(offset + at) != message.getByte(at)) {
+            for (; index < length; index++) {
+                if (source.getByte(offset + index) != message.getByte(index)) {
                     return false;
                 }
             }
@@ -186,65 +198,66 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
 
         @Override
         public void onAccepted() {
-            target = null;
+            pendingTarget = null;
         }
 
         @Override
-        public Decoded decode(
+        public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer decoded) {
             if (length >= 1 && encoded.getByte(offset) == PLAIN) {
                 decoded.wrap(encoded, offset + 1, length - 1);
-                return Decoded.MESSAGE;
+                return DecodeResult.MESSAGE;
             }
             if (length < HEADER_BYTES || encoded.getByte(offset) != COMPRESSED) {
-                return refuse("it is not compressed by this layer: give both ends the same layers");
+                return reject("invalid compression header: use the same layers on both sides");
             }
-            final int original = encoded.getInt(offset + 1, ByteOrder.LITTLE_ENDIAN);
-            if (original < 0 || original > longestBytes) {
-                return refuse("a message claims " + Integer.toUnsignedString(original)
-                        + " bytes once it is decompressed," + " and the longest has " + longestBytes);
+            final int originalBytes = encoded.getInt(offset + 1, ByteOrder.LITTLE_ENDIAN);
+            if (originalBytes < 0 || originalBytes > maxMessageBytes) {
+                return reject("the declared decompressed length of " + Integer.toUnsignedString(originalBytes)
+                        + " bytes" + " exceeds the limit of " + maxMessageBytes);
             }
             final int compressedBytes = length - HEADER_BYTES;
             if (!isDecompressorReserved) {
-                memory.reserve(0, method.decompressorBytes());
+                memory.reserve(0, codec.decompressorBytes());
                 isDecompressorReserved = true;
             }
-            arrived = memory.ensureCapacity(arrived, compressedBytes);
-            opened = memory.ensureCapacity(opened, original);
-            encoded.getBytes(offset + HEADER_BYTES, arrived, 0, compressedBytes);
+            decompressInput = memory.ensureCapacity(decompressInput, compressedBytes);
+            decompressOutput = memory.ensureCapacity(decompressOutput, originalBytes);
+            encoded.getBytes(offset + HEADER_BYTES, decompressInput, 0, compressedBytes);
             try {
-                synchronized (receiving) {
+                synchronized (decompressLock) {
                     if (isClosed) {
-                        return Decoded.DROPPED;
+                        return DecodeResult.DROPPED;
                     }
-                    if (method.decompress(arrived, compressedBytes, opened, original) != original) {
-                        return refuse("a message is shorter than it claims");
+                    if (codec.decompress(decompressInput, compressedBytes, decompressOutput, originalBytes)
+                            != originalBytes) {
+                        return reject("the decompressed message is shorter than its declared length");
                     }
                 }
             } catch (final IOException e) {
-                return refuse(String.valueOf(e.getMessage()));
+                return reject(String.valueOf(e.getMessage()));
             }
-            decoded.wrap(opened, 0, original);
-            return Decoded.MESSAGE;
+            decoded.wrap(decompressOutput, 0, originalBytes);
+            return DecodeResult.MESSAGE;
         }
 
-        private Decoded refuse(final String why) {
-            complaint = why;
-            return refused;
+        private DecodeResult reject(final String reason) {
+            rejectionReason = reason;
+            return invalidResult;
         }
 
         @Override
-        public String complaint() {
-            return complaint;
+        public String rejectionReason() {
+            return rejectionReason;
         }
 
         @Override
         public void close() {
-            synchronized (sending) {
-                synchronized (receiving) {
+            synchronized (compressLock) {
+                synchronized (decompressLock) {
                     if (!isClosed) {
                         isClosed = true;
-                        method.close();
+                        codec.close();
                         memory.close();
                     }
                 }
@@ -253,35 +266,36 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
     }
 
     /** The layer {@code lz4}. */
-    public static final class OfLz4 extends CompressionLayer {
+    public static final class Lz4Layer extends CompressionLayer {
         /** Found by the service loader. */
-        public OfLz4() {
-            super("lz4", "messages compressed by LZ4, the fastest");
+        public Lz4Layer() {
+            super("lz4", "compresses each message with LZ4, the fastest codec");
         }
 
         @Override
-        Supplier<Method> methods(final Settings settings) {
+        Supplier<CompressionCodec> codecFactory(final Settings settings) {
             final LZ4Compressor compressor = LZ4Factory.fastestInstance().fastCompressor();
             final LZ4SafeDecompressor decompressor =
                     LZ4Factory.fastestInstance().safeDecompressor();
-            final Method shared = new Method() {
+            final CompressionCodec shared = new CompressionCodec() {
                 @Override
-                public int longest(final int messageBytes) {
+                public int maxCompressedLength(final int messageBytes) {
                     return compressor.maxCompressedLength(messageBytes);
                 }
 
                 @Override
-                public int compress(final byte[] message, final int length, final byte[] to) {
-                    return compressor.compress(message, 0, length, to, 0, to.length);
+                public int compress(final byte[] message, final int length, final byte[] output) {
+                    return compressor.compress(message, 0, length, output, 0, output.length);
                 }
 
                 @Override
-                public int decompress(final byte[] compressed, final int length, final byte[] to, final int room)
+                public int decompress(
+                        final byte[] compressed, final int length, final byte[] output, final int maxLength)
                         throws IOException {
                     try {
-                        return decompressor.decompress(compressed, 0, length, to, 0, room);
+                        return decompressor.decompress(compressed, 0, length, output, 0, maxLength);
                     } catch (final LZ4Exception e) {
-                        throw new IOException("it is no LZ4: " + e.getMessage(), e);
+                        throw new IOException("invalid LZ4 data: " + e.getMessage(), e);
                     }
                 }
             };
@@ -290,16 +304,20 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
     }
 
     /** The layer {@code zstd}. */
-    public static final class OfZstd extends CompressionLayer {
+    public static final class ZstdLayer extends CompressionLayer {
         /** Found by the service loader. */
-        public OfZstd() {
-            super("zstd", "messages compressed by Zstandard, perhaps with a dictionary", LEVEL_OF_ZSTD, DICTIONARY);
+        public ZstdLayer() {
+            super(
+                    "zstd",
+                    "compresses each message with Zstandard, optionally with a dictionary",
+                    ZSTD_LEVEL,
+                    DICTIONARY);
         }
 
         @Override
-        Supplier<Method> methods(final Settings settings) {
+        Supplier<CompressionCodec> codecFactory(final Settings settings) {
             final byte[] dictionary = read(settings.get(DICTIONARY));
-            return () -> new ZstdMethod(settings.get(LEVEL_OF_ZSTD), dictionary);
+            return () -> new ZstdCodec(settings.get(ZSTD_LEVEL), dictionary);
         }
 
         private static byte[] read(final String file) {
@@ -314,14 +332,14 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
             }
             if (Zstd.getDictIdFromDict(dictionary) == 0) {
                 throw TransportException.badRequest("dictionary=" + file
-                        + " is no dictionary of Zstandard: make one by: zstd --train MESSAGES... -o " + file);
+                        + " is not a Zstandard dictionary: create one with: zstd --train MESSAGES... -o " + file);
             }
             return dictionary;
         }
     }
 
-    /** Its memory lies outside the heap, and is taken with the first message in each direction. */
-    private static final class ZstdMethod implements Method {
+    /** A Zstandard codec. Its native contexts are allocated on first use in each direction. */
+    private static final class ZstdCodec implements CompressionCodec {
         // zstd-jni does not expose ZSTD_sizeof_CCtx and ZSTD_sizeof_DCtx. These bounds cover them in libzstd 1.5.
         private static final int MAX_FAST_LEVEL = 2;
         private static final int FAST_CONTEXT_BYTES = 48 << 10;
@@ -336,13 +354,13 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         private @Nullable ZstdCompressCtx compressor;
         private @Nullable ZstdDecompressCtx decompressor;
 
-        ZstdMethod(final int level, final byte[] dictionary) {
+        ZstdCodec(final int level, final byte[] dictionary) {
             this.level = level;
             this.dictionary = dictionary;
         }
 
         @Override
-        public int longest(final int messageBytes) {
+        public int maxCompressedLength(final int messageBytes) {
             return Math.toIntExact(Zstd.compressBound(messageBytes));
         }
 
@@ -362,40 +380,40 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         }
 
         @Override
-        public int compress(final byte[] message, final int length, final byte[] to) {
-            ZstdCompressCtx own = compressor;
-            if (own == null) {
-                own = new ZstdCompressCtx().setLevel(level);
+        public int compress(final byte[] message, final int length, final byte[] output) {
+            ZstdCompressCtx context = compressor;
+            if (context == null) {
+                context = new ZstdCompressCtx().setLevel(level);
                 if (dictionary.length > 0) {
-                    own.loadDict(dictionary);
+                    context.loadDict(dictionary);
                 }
-                compressor = own;
+                compressor = context;
             }
-            return own.compressByteArray(to, 0, to.length, message, 0, length);
+            return context.compressByteArray(output, 0, output.length, message, 0, length);
         }
 
         @Override
-        public int decompress(final byte[] compressed, final int length, final byte[] to, final int room)
+        public int decompress(final byte[] compressed, final int length, final byte[] output, final int maxLength)
                 throws IOException {
-            ZstdDecompressCtx own = decompressor;
-            if (own == null) {
-                own = new ZstdDecompressCtx();
+            ZstdDecompressCtx context = decompressor;
+            if (context == null) {
+                context = new ZstdDecompressCtx();
                 if (dictionary.length > 0) {
-                    own.loadDict(dictionary);
+                    context.loadDict(dictionary);
                 }
-                decompressor = own;
+                decompressor = context;
             }
             try {
-                return own.decompressByteArray(to, 0, room, compressed, 0, length);
+                return context.decompressByteArray(output, 0, maxLength, compressed, 0, length);
             } catch (final ZstdException e) {
-                final long needed = Zstd.getDictIdFromFrame(compressed);
-                final long had = dictionary.length == 0 ? 0 : Zstd.getDictIdFromDict(dictionary);
+                final long requiredId = Zstd.getDictIdFromFrame(compressed);
+                final long localId = dictionary.length == 0 ? 0 : Zstd.getDictIdFromDict(dictionary);
                 throw new IOException(
-                        needed == 0 || needed == had
-                                ? "it is no Zstandard: " + e.getMessage()
-                                : "it needs dictionary " + needed + ", and this end has "
-                                        + (had == 0 ? "none" : "dictionary " + had)
-                                        + ": give both ends the same dictionary=FILE",
+                        requiredId == 0 || requiredId == localId
+                                ? "invalid Zstandard data: " + e.getMessage()
+                                : "the message needs dictionary " + requiredId + ", but this side has "
+                                        + (localId == 0 ? "none" : "dictionary " + localId)
+                                        + ": use the same dictionary=FILE on both sides",
                         e);
             }
         }
@@ -412,21 +430,21 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
     }
 
     /** The layer {@code deflate}. */
-    public static final class OfDeflate extends CompressionLayer {
+    public static final class DeflateLayer extends CompressionLayer {
         /** Found by the service loader. */
-        public OfDeflate() {
-            super("deflate", "messages compressed by the JDK's Deflate, the method of gzip", LEVEL_OF_DEFLATE);
+        public DeflateLayer() {
+            super("deflate", "compresses each message with the JDK's Deflate, the algorithm of gzip", DEFLATE_LEVEL);
         }
 
         @Override
-        Supplier<Method> methods(final Settings settings) {
-            return () -> new DeflateMethod(settings.get(LEVEL_OF_DEFLATE));
+        Supplier<CompressionCodec> codecFactory(final Settings settings) {
+            return () -> new DeflateCodec(settings.get(DEFLATE_LEVEL));
         }
     }
 
-    /** Its memory lies outside the heap. */
-    private static final class DeflateMethod implements Method {
-        /** For each block of 16 KiB, and in any case. */
+    /** A raw Deflate codec with native state. */
+    private static final class DeflateCodec implements CompressionCodec {
+        /** The worst-case overhead per 16 KiB block. */
         private static final int OVERHEAD_BYTES = 5;
 
         private static final int BLOCK_BYTES = 16 << 10;
@@ -439,7 +457,7 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         private @Nullable Deflater deflater; // created on first use, as is the inflater
         private @Nullable Inflater inflater;
 
-        DeflateMethod(final int level) {
+        DeflateCodec(final int level) {
             this.level = level;
         }
 
@@ -454,24 +472,24 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
         }
 
         @Override
-        public int longest(final int messageBytes) {
+        public int maxCompressedLength(final int messageBytes) {
             return messageBytes + OVERHEAD_BYTES * (2 + messageBytes / BLOCK_BYTES);
         }
 
         @Override
-        public int compress(final byte[] message, final int length, final byte[] to) {
+        public int compress(final byte[] message, final int length, final byte[] output) {
             if (deflater == null) {
                 deflater = new Deflater(level, true);
             }
             deflater.reset();
             deflater.setInput(message, 0, length);
             deflater.finish();
-            final int bytes = deflater.deflate(to, 0, to.length);
-            return deflater.finished() ? bytes : to.length;
+            final int bytes = deflater.deflate(output, 0, output.length);
+            return deflater.finished() ? bytes : output.length;
         }
 
         @Override
-        public int decompress(final byte[] compressed, final int length, final byte[] to, final int room)
+        public int decompress(final byte[] compressed, final int length, final byte[] output, final int maxLength)
                 throws IOException {
             if (inflater == null) {
                 inflater = new Inflater(true);
@@ -479,13 +497,13 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
             inflater.reset();
             inflater.setInput(compressed, 0, length);
             try {
-                final int bytes = inflater.inflate(to, 0, room);
+                final int bytes = inflater.inflate(output, 0, maxLength);
                 if (!inflater.finished() && inflater.inflate(new byte[1]) > 0) {
-                    throw new IOException("a message is longer than it claims");
+                    throw new IOException("the decompressed message is longer than its declared length");
                 }
                 return bytes;
             } catch (final DataFormatException e) {
-                throw new IOException("it is no Deflate: " + e.getMessage(), e);
+                throw new IOException("invalid Deflate data: " + e.getMessage(), e);
             }
         }
 

@@ -1,6 +1,6 @@
 package io.fizeau.transports.layer;
 
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -16,130 +16,130 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CRC32C (RFC 3720, appendix B.4) behind each message. A message that was altered on the way is not delivered: where the
- * transport is reliable its connection closes, elsewhere it is dropped and counted. Against an adversary it does not help, so nothing is
- * added to the guarantees.
+ * Appends a CRC32C (RFC 3720, appendix B.4) to each message. A corrupt message closes the connection on a reliable
+ * transport, and is dropped and counted otherwise. A checksum does not protect against an attacker, so the layer adds
+ * no guarantees.
  */
 public final class Crc32cLayer extends NamedLayer implements TransformLayer {
     /** Found by the service loader. */
     public Crc32cLayer() {
-        super("crc32c", "a CRC32C behind each message, checked at the other end");
+        super("crc32c", "appends a CRC32C to each message and verifies it on receipt");
     }
 
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
         final boolean isReliable = below.has(Guarantee.RELIABLE);
-        return isConnecting -> new Crc32cTrailer(isReliable);
+        return isClient -> new Crc32cTrailer(isReliable);
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return Crc32cTrailer.BYTES;
     }
 
-    /** Writes the checksum behind a message, little-endian, and checks it. The message itself stays where it is. */
+    /** Appends and verifies the little-endian checksum. Decoding does not copy the message. */
     static final class Crc32cTrailer implements Transform {
         /** Length of the checksum. */
         static final int BYTES = Integer.BYTES;
 
-        private final Checksum sent = new Checksum();
-        private final Checksum received = new Checksum();
-        private final Decoded refused;
+        private final Checksum sendChecksum = new Checksum();
+        private final Checksum receiveChecksum = new Checksum();
+        private final DecodeResult invalidResult;
 
         /**
-         * One end of a connection.
+         * Creates the transform of one side of a connection.
          *
-         * @param isReliable whether the transport below loses and alters nothing by itself, so that an altered message ends the
-         *     connection; else it is dropped, as a lost one.
+         * @param isReliable whether the underlying transport is reliable, so that a corrupt message closes the
+         *     connection instead of being dropped.
          */
         Crc32cTrailer(final boolean isReliable) {
-            this.refused = isReliable ? Decoded.REJECTED : Decoded.DROPPED;
+            this.invalidResult = isReliable ? DecodeResult.REJECTED : DecodeResult.DROPPED;
         }
 
         @Override
         public int encode(
                 final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {
             target.putBytes(0, message, offset, length);
-            target.putInt(length, sent.of(target, 0, length), ByteOrder.LITTLE_ENDIAN);
+            target.putInt(length, sendChecksum.compute(target, 0, length), ByteOrder.LITTLE_ENDIAN);
             return length + BYTES;
         }
 
         @Override
-        public Decoded decode(
+        public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
             final int messageBytes = length - BYTES;
             if (messageBytes < 0
                     || encoded.getInt(offset + messageBytes, ByteOrder.LITTLE_ENDIAN)
-                            != received.of(encoded, offset, messageBytes)) {
-                return refused;
+                            != receiveChecksum.compute(encoded, offset, messageBytes)) {
+                return invalidResult;
             }
             message.wrap(encoded, offset, messageBytes);
-            return Decoded.MESSAGE;
+            return DecodeResult.MESSAGE;
         }
     }
 
     /**
-     * The checksum of one direction: the two may be computed by two threads at once. The JDK takes memory outside the heap as a {@link
-     * ByteBuffer} only, and a new view of it for each message would be garbage; so the views of the last two buffers are kept, of which a
-     * connection has no more on its steady path.
+     * Computes the checksums of one direction; the two directions may run concurrently. The JDK accepts off-heap memory
+     * only as a {@link ByteBuffer}. To avoid allocating a view per message, the views of the last two buffers are
+     * cached, which covers a connection's steady state.
      */
     private static final class Checksum {
         private static final int CHUNK_BYTES = 4 << 10;
 
         private final CRC32C crc = new CRC32C();
         // Weak, because the transport may return the memory to the budget.
-        private WeakReference<View> newer = new WeakReference<>(null);
-        private WeakReference<View> older = newer;
+        private WeakReference<View> recentView = new WeakReference<>(null);
+        private WeakReference<View> previousView = recentView;
         private byte @Nullable [] chunk;
 
-        /** The checksum of some bytes. */
-        int of(final DirectBuffer buffer, final int offset, final int length) {
+        /** Returns the checksum of the given range. */
+        int compute(final DirectBuffer buffer, final int offset, final int length) {
             crc.reset();
             final byte[] array = buffer.byteArray();
-            final ByteBuffer memory = buffer.byteBuffer();
+            final ByteBuffer source = buffer.byteBuffer();
             if (array != null) {
                 crc.update(array, buffer.wrapAdjustment() + offset, length);
-            } else if (memory != null) {
+            } else if (source != null) {
                 final int start = buffer.wrapAdjustment() + offset;
-                crc.update(viewOf(memory).limit(start + length).position(start));
+                crc.update(viewOf(source).limit(start + length).position(start));
             } else {
                 updateFromAddress(buffer, offset, length);
             }
             return (int) crc.getValue();
         }
 
-        @SuppressWarnings("ReferenceEquality") // which memory it is, not what it holds
-        private ByteBuffer viewOf(final ByteBuffer memory) {
-            final View first = newer.get();
-            if (first != null && memory == first.memory) {
+        @SuppressWarnings("ReferenceEquality") // compares buffer identity, not contents
+        private ByteBuffer viewOf(final ByteBuffer source) {
+            final View first = recentView.get();
+            if (first != null && source == first.source) {
                 return first.bytes;
             }
-            final View second = older.get();
-            if (second != null && memory == second.memory) {
+            final View second = previousView.get();
+            if (second != null && source == second.source) {
                 return second.bytes;
             }
-            final View view = new View(memory, memory.duplicate().clear());
-            older = newer;
-            newer = new WeakReference<>(view);
+            final View view = new View(source, source.duplicate().clear());
+            previousView = recentView;
+            recentView = new WeakReference<>(view);
             return view.bytes;
         }
 
-        /** Memory that is known by its address only. A copy of a few KiB stays in the first-level cache. */
+        /** Handles raw-address buffers by copying chunks that fit in the L1 cache. */
         private void updateFromAddress(final DirectBuffer buffer, final int offset, final int length) {
             byte[] copy = chunk;
             if (copy == null) {
                 copy = new byte[CHUNK_BYTES];
                 chunk = copy;
             }
-            for (int done = 0; done < length; ) {
-                final int step = Math.min(CHUNK_BYTES, length - done);
-                buffer.getBytes(offset + done, copy, 0, step);
-                crc.update(copy, 0, step);
-                done += step;
+            for (int processedBytes = 0; processedBytes < length; ) {
+                final int chunkBytes = Math.min(CHUNK_BYTES, length - processedBytes);
+                buffer.getBytes(offset + processedBytes, copy, 0, chunkBytes);
+                crc.update(copy, 0, chunkBytes);
+                processedBytes += chunkBytes;
             }
         }
 
-        /** A buffer, and its bytes with a position of our own. */
-        private record View(ByteBuffer memory, ByteBuffer bytes) {}
+        /** A buffer and a duplicate of it with an independent position. */
+        private record View(ByteBuffer source, ByteBuffer bytes) {}
     }
 }

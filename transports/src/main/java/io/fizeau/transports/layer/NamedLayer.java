@@ -4,7 +4,7 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.transport.Layer;
 import java.util.List;
 
-/** A layer with its name, its description and its options. Immutable. */
+/** Base class of layers with a fixed name, description and options. Immutable. */
 abstract class NamedLayer implements Layer {
     private final String name;
     private final String description;

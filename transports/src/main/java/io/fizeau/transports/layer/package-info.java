@@ -1,4 +1,4 @@
-/** The layers {@code crc32c}, {@code aes-gcm} and {@code chacha20}: checksums and encryption of single messages. */
+/** Layers for checksums, AEAD encryption, compression and batching. */
 @NullMarked
 package io.fizeau.transports.layer;
 

@@ -4,25 +4,23 @@ import io.fizeau.core.error.TransportException;
 import java.time.Duration;
 
 /**
- * A time in which a link lost everything.
+ * A period in which a link drops all packets.
  *
- * @param beganNs its begin by {@link System#nanoTime()}.
- * @param endsNs its end by the same clock, which may lie ahead.
+ * @param startNs the start, by {@link System#nanoTime()}.
+ * @param endNs the end on the same clock, possibly in the future.
  */
-public record Blackout(long beganNs, long endsNs) {
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+public record Blackout(long startNs, long endNs) {
+    private static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
     /**
-     * Checks how long a blackout is to be.
+     * Validates a blackout duration and returns it in nanoseconds.
      *
-     * @param duration the length asked for.
-     * @return the same in nanoseconds.
      * @throws TransportException if it is not from 1 ms to 10 min.
      */
-    public static long checkedNs(final Duration duration) {
-        if (duration.toMillis() < 1 || duration.compareTo(LONGEST) > 0) {
+    public static long validateDurationNs(final Duration duration) {
+        if (duration.toMillis() < 1 || duration.compareTo(MAX_DURATION) > 0) {
             throw TransportException.badRequest(
-                    "blackout=" + duration.toMillis() + "ms must be from 1 ms to " + LONGEST.toMinutes() + " min");
+                    "blackout=" + duration.toMillis() + "ms must be from 1 ms to " + MAX_DURATION.toMinutes() + " min");
         }
         return duration.toNanos();
     }

@@ -13,19 +13,7 @@ import java.util.List;
  * @param parameters the values that the role defines, without tabs or line breaks.
  * @param jvm the requester's JVM, with the paths of the requester's host.
  */
-public record LaunchRequest(Role role, int host, String spec, List<String> parameters, JvmCommand jvm) {
-    /** The kinds of process that a run starts on other hosts. */
-    public enum Role {
-        /** The server of a trial. Parameters: idle strategy, service time, CPU. */
-        SERVER,
-        /** Load-balanced servers. Parameters: message size in bytes, then the slowdown factor of each server. */
-        SIMULATED_SERVERS,
-        /**
-         * A consensus node. Parameters: node ID, a UUID that identifies its log across restarts ({@code -} for memory),
-         * its address, then any keywords, numbers and peer addresses that its main class takes.
-         */
-        CLUSTER_NODE
-    }
+public record LaunchRequest(LaunchRole role, int host, String spec, List<String> parameters, JvmCommand jvm) {
 
     /** Copies the parameters. */
     public LaunchRequest {
@@ -33,7 +21,7 @@ public record LaunchRequest(Role role, int host, String spec, List<String> param
     }
 
     /** Creates a request for a process with the JDK, build, plug-ins and options of this JVM. */
-    public LaunchRequest(final Role role, final int host, final String spec, final List<String> parameters) {
+    public LaunchRequest(final LaunchRole role, final int host, final String spec, final List<String> parameters) {
         this(role, host, spec, parameters, JvmCommand.current().portable());
     }
 
@@ -41,7 +29,7 @@ public record LaunchRequest(Role role, int host, String spec, List<String> param
         final List<String> fields = List.of(text.split("\t", -1));
         try {
             return new LaunchRequest(
-                    Role.valueOf(fields.get(0)),
+                    LaunchRole.valueOf(fields.get(0)),
                     Integer.parseInt(fields.get(1)),
                     fields.get(2),
                     fields.subList(4, fields.size()),

@@ -7,88 +7,84 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A link that is open: client and server of one run send through it, and it impairs what they send. Until the first
- * {@link #apply} it lets everything pass.
+ * An open emulated link that impairs the packets between the client and server of one run. It passes all packets until
+ * the first {@link #apply}.
  *
- * <p>Thread-safe. Every method throws {@link io.fizeau.core.error.TransportException} with one clear line when the link cannot do
- * what is asked, or has broken.
+ * <p>Thread-safe. Every method throws {@link io.fizeau.core.error.TransportException} with a one-line message if the
+ * link does not support the request or has failed.
  */
 public interface Link extends AutoCloseable {
     /**
-     * Begins a new schedule: packet 0 is the next one of each direction, and all counts begin at 0. What is still held for the
-     * schedule before is dropped, so both ends should be quiet.
+     * Starts a new impairment schedule and resets the packet indices and counters. Packets still held by the previous
+     * schedule are dropped, so both sides should be idle.
      *
-     * @param impairment what is to happen from now on.
-     * @throws io.fizeau.core.error.TransportException if this link cannot do it.
+     * @throws io.fizeau.core.error.TransportException if this link does not support the impairment.
      */
     void apply(Impairment impairment);
 
     /**
-     * Pins what TCP does over this link, for connections made from now on.
+     * Sets the TCP parameters of future connections over this link.
      *
-     * @param route what to pin; {@link TcpRoute#SYSTEM} for what the system would do.
-     * @throws io.fizeau.core.error.TransportException if the kernel does not have it, or does not say afterwards that it holds.
+     * @param route the parameters; {@link TcpRoute#SYSTEM} for the system defaults.
+     * @throws io.fizeau.core.error.TransportException if the kernel does not support or confirm them.
      */
-    void tcp(TcpRoute route);
+    void configureTcp(TcpRoute route);
 
-    /**
-     * What happened since {@link #apply}.
-     *
-     * @return both directions' counts, and whether the link did what it was asked to.
-     */
+    /** Returns the counters and the validity of the link since the last {@link #apply}. */
     LinkReport report();
 
     /**
-     * Loses everything in both directions for a while, beside what is scheduled. Packets already on their way still arrive.
-     * Returns when it has begun.
+     * Drops all packets in both directions for a time, in addition to the schedule. Packets in flight still arrive.
+     * Returns once the blackout has begun.
      *
-     * @param duration how long, more than 0.
-     * @return when it began and when it ends, by {@link System#nanoTime()}, which all processes of a Linux machine share.
+     * @param duration a positive duration.
+     * @return the start and end by {@link System#nanoTime()}, which all processes on a Linux host share.
      */
     Blackout blackout(Duration duration);
 
     /**
-     * Where a server has to listen so that clients reach it through the link.
-     *
-     * @return the text form of an address with any free port, such as {@code 10.88.1.1:0}.
+     * Returns the address that a server must bind to be reachable through the link, with an ephemeral port, such as
+     * {@code 10.88.1.1:0}.
      */
-    String serverBind();
+    String serverBindAddress();
 
     /**
-     * How the client reaches, through the link, a server that listens already.
+     * Returns the address at which a client reaches a listening server through the link.
      *
-     * @param listening where it listens; a host and port.
-     * @return the address to connect to.
+     * @param serverAddress the server's host and port.
      */
-    Address reach(Address listening);
+    Address routeTo(Address serverAddress);
 
     /**
-     * Lets the members of a group send through the link, too: each gets an address of its own.
+     * Gives each cluster node its own address, so that traffic between nodes also crosses the link.
      *
-     * @param count how many members there are.
-     * @return for each member, in the order of all members: the host by which it reaches that one, or its own address at its own place. Empty
-     *     if this link carries only what client and server send.
+     * @param count the number of nodes.
+     * @return a matrix in which element (i, j) is the host at which node i reaches node j, and (i, i) is its own
+     *     address. Empty if the link carries only client-server traffic.
      */
-    default List<List<String>> members(final int count) {
+    default List<List<String>> nodeAddresses(final int count) {
         return List.of();
     }
 
-    /** {@return the hosts that the network connects, the client's first, then the server's; empty if both ends are on this host} */
+    /**
+     * Returns the hosts that the network connects, client first and server second, or an empty list for a single-host
+     * link.
+     */
     default List<String> hosts() {
         return List.of();
     }
 
     /**
-     * Starts a process of this program on another host. Lines go to it and come from it.
+     * Starts a Fizeau process on another host, with line-based input and output.
      *
      * @param request untrusted; rejected unless it is part of the run.
-     * @return the process, which the caller ends.
+     * @return the process, which the caller must stop.
      */
     default Process start(final LaunchRequest request) {
-        throw TransportException.badRequest("both ends of this link are on one host");
+        throw TransportException.badRequest("this link has no remote hosts");
     }
 
-    /** Takes everything down that the link has set up. Idempotent. */
+    /** Removes everything that the link has set up. Idempotent. */
     @Override
     void close();
 }

@@ -5,64 +5,49 @@ import io.fizeau.transports.link.impair.Impairment;
 import java.util.Optional;
 
 /**
- * A way to impair packets. Found through {@link java.util.ServiceLoader}, see {@link Links}.
+ * A network emulation back end, discovered with {@link java.util.ServiceLoader}; see {@link Links}.
  *
- * @implSpec Immutable and thread-safe, with a public constructor without parameters that does nothing.
+ * @implSpec Immutable and thread-safe, with a public no-argument constructor that has no side effects.
  */
 public interface LinkKind {
-    /**
-     * How it is called on the command line.
-     *
-     * @return a word.
-     */
+    /** Returns the name used on the command line. */
     String name();
 
-    /**
-     * What it does in a few words, for a person who chooses.
-     *
-     * @return a phrase.
-     */
+    /** Returns a short description for users. */
     String description();
 
     /**
-     * Whether it can be opened here, tried out rather than guessed: in a namespace made for the trial and gone afterwards. Takes up
-     * to a few tenths of a second.
-     *
-     * @return that it can, or why not and what would help.
+     * Probes whether the link can be opened on this host, in a temporary namespace. Takes up to a few tenths of a
+     * second.
      */
     Availability availability();
 
     /**
-     * Whether it can only be opened in a network namespace of the run's own, see
-     * {@link io.fizeau.transports.link.namespace.Namespace}.
-     *
-     * @return false if it needs no privileges and changes nothing of the system's.
+     * Returns whether the link needs a private network namespace; see
+     * {@link io.fizeau.transports.link.namespace.NetworkNamespace}. If not, it needs no privileges and does not change the
+     * system.
      */
     boolean needsNamespace();
 
     /**
-     * Whether it can do an impairment for a transport.
+     * Returns a one-line reason why the link cannot apply the impairment to the transport, or empty if it can.
      *
-     * @param impairment what is wanted.
-     * @param transport the spec of the transport that would send through it, such as {@code tcp-nio+crc32c}.
-     * @return why it cannot, in one line; empty if it can.
+     * @param transport a transport spec, such as {@code tcp-nio+crc32c}.
      */
-    Optional<String> refusal(Impairment impairment, String transport);
+    Optional<String> unsupportedReason(Impairment impairment, String transport);
 
     /**
-     * Whether a thread of the process that opened it carries each packet, so that there is a rate beyond which it cannot.
-     *
-     * @return false unless a kind says otherwise: then it is the kernel's own and as fast as the loopback.
+     * Returns whether a user-space thread relays each packet, which limits the packet rate. The default is false, for
+     * in-kernel links that are as fast as loopback.
      */
-    default boolean isCarriedByProcess() {
+    default boolean hasUserSpaceRelay() {
         return false;
     }
 
     /**
-     * Opens it.
+     * Opens a link, which the caller must close.
      *
-     * @return the link, which the caller closes.
-     * @throws io.fizeau.core.error.TransportException if it cannot be had here; nothing is left behind then.
+     * @throws io.fizeau.core.error.TransportException if the link is unavailable. No resources remain then.
      */
     Link open();
 }

@@ -1,24 +1,24 @@
 package io.fizeau.transports.link;
 
 import io.fizeau.transports.link.impair.Impairment;
-import io.fizeau.transports.link.impair.OneWay;
 import io.fizeau.transports.link.impair.PathCounts;
+import io.fizeau.transports.link.impair.PathImpairment;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a link did since its impairment was applied. Immutable.
+ * The counters and status of a link since its impairment was applied. Immutable.
  *
- * @param link the name of its kind.
- * @param impairment the impairment in its text form, with the seed.
- * @param toServer the packets from the client to the server.
- * @param toClient the packets from the server to the client.
- * @param unscheduled packets that were sent into the link and vanished although nobody had scheduled it.
- * @param tcp what holds for TCP on the link's routes, read back from the kernel.
- * @param trouble what broke in the link, or empty.
- * @param details what else there is to know, name to text.
+ * @param link the name of the link kind.
+ * @param impairment the impairment in text form, including the seed.
+ * @param toServer the counters from client to server.
+ * @param toClient the counters from server to client.
+ * @param unscheduled the packets lost in the link outside the schedule.
+ * @param tcp the TCP route parameters, read back from the kernel.
+ * @param error the link's error message, or empty.
+ * @param details further notes by name.
  */
 public record LinkReport(
         String link,
@@ -27,12 +27,12 @@ public record LinkReport(
         PathCounts toClient,
         long unscheduled,
         String tcp,
-        String trouble,
+        String error,
         Map<String, String> details) {
-    /** The verdict on a link that did what it was asked to. */
-    public static final String FINE = "ok";
+    /** The verdict of a link that applied its impairment correctly. */
+    public static final String VERDICT_OK = "ok";
 
-    /** By how much of the delay asked for the realised one may be off in the mean. */
+    /** The max mean delay error as a fraction of the configured delay. */
     public static final double DELAY_TOLERANCE = 0.10;
 
     /** Copies the details. */
@@ -40,17 +40,13 @@ public record LinkReport(
         details = Map.copyOf(details);
     }
 
-    /**
-     * Whether what was measured over the link may be used.
-     *
-     * @return {@link #FINE}, or in one line why not.
-     */
+    /** Returns {@link #VERDICT_OK} if measurements over the link are valid, and otherwise a one-line reason. */
     public String verdict() {
-        return check().detail();
+        return validate().detail();
     }
 
     /** The note {@code link.status}, by which readers of a run decide. {@code link.verdict} explains it to people. */
-    private enum Status {
+    private enum LinkStatus {
         OK,
         FAILED,
         BYPASSED,
@@ -58,36 +54,34 @@ public record LinkReport(
         DELAY_INACCURATE
     }
 
-    private record Check(Status status, String detail) {}
+    private record LinkValidity(LinkStatus status, String detail) {}
 
-    private Check check() {
-        if (!trouble.isEmpty()) {
-            return new Check(Status.FAILED, trouble);
+    private LinkValidity validate() {
+        if (!error.isEmpty()) {
+            return new LinkValidity(LinkStatus.FAILED, error);
         }
         if (toServer.seen() + toClient.seen() == 0 && !impairment.equals(Impairment.NONE.text())) {
-            return new Check(Status.BYPASSED, "no packet came through the link: what was measured went past it");
+            return new LinkValidity(
+                    LinkStatus.BYPASSED, "no packet crossed the link: the measured traffic bypassed it");
         }
-        final long vanished = unscheduled + toServer.lostByOverflow() + toClient.lostByOverflow();
-        if (vanished > 0) {
-            return new Check(
-                    Status.UNSCHEDULED_LOSS, vanished + " packets vanished unscheduled: the link could not keep up");
+        final long unscheduledLosses = unscheduled + toServer.lostByOverflow() + toClient.lostByOverflow();
+        if (unscheduledLosses > 0) {
+            return new LinkValidity(
+                    LinkStatus.UNSCHEDULED_LOSS,
+                    unscheduledLosses + " packets were lost outside the schedule: the link could not keep up");
         }
-        final Impairment asked = Impairment.parse(impairment);
-        return delayError("to the server", asked.toServer(), toServer)
-                .or(() -> delayError("to the client", asked.toClient(), toClient))
-                .map(detail -> new Check(Status.DELAY_INACCURATE, detail))
-                .orElse(new Check(Status.OK, FINE));
+        final Impairment configured = Impairment.parse(impairment);
+        return delayError("to the server", configured.toServer(), toServer)
+                .or(() -> delayError("to the client", configured.toClient(), toClient))
+                .map(detail -> new LinkValidity(LinkStatus.DELAY_INACCURATE, detail))
+                .orElse(new LinkValidity(LinkStatus.OK, VERDICT_OK));
     }
 
-    /**
-     * The report as notes.
-     *
-     * @return name to text: {@code link}, {@code link.status}, {@code link.verdict} and what was counted.
-     */
+    /** Returns the report as notes: {@code link}, {@code link.status}, {@code link.verdict} and the counters. */
     public Map<String, String> notes() {
         final Map<String, String> notes = new LinkedHashMap<>();
         notes.put("link", link);
-        notes.put("link.status", check().status().name());
+        notes.put("link.status", validate().status().name());
         notes.put("link.verdict", verdict());
         notes.put("impairment", impairment);
         notes.put("link.tcp", tcp);
@@ -98,21 +92,25 @@ public record LinkReport(
         return notes;
     }
 
-    /** What waits for a rate limit alone is not judged: the time of one packet on the wire is shorter than a wake-up. */
-    private static Optional<String> delayError(final String way, final OneWay asked, final PathCounts counts) {
-        if (counts.delayed() == 0 || asked.delayNs() == 0) {
+    /**
+     * Checks the delay accuracy. A rate limit without a delay is not checked, because a packet's serialization time is
+     * shorter than a thread wake-up.
+     */
+    private static Optional<String> delayError(
+            final String direction, final PathImpairment configured, final PathCounts counts) {
+        if (counts.delayed() == 0 || configured.delayNs() == 0) {
             return Optional.empty();
         }
-        final double meanLateNs = (double) counts.lateNs() / counts.delivered();
-        if (Math.abs(meanLateNs) <= DELAY_TOLERANCE * asked.delayNs()) {
+        final double meanDelayErrorNs = (double) counts.delayErrorNs() / counts.delivered();
+        if (Math.abs(meanDelayErrorNs) <= DELAY_TOLERANCE * configured.delayNs()) {
             return Optional.empty();
         }
         return Optional.of(String.format(
                 Locale.ROOT,
-                "the delay %s is off by %.0f %%: packets came %.3f ms late in the mean over a link of %.3f ms",
-                way,
-                100 * meanLateNs / asked.delayNs(),
-                meanLateNs / 1e6,
-                asked.delayNs() / 1e6));
+                "the delay %s is off by %.0f %%: mean error %.3f ms, configured delay %.3f ms",
+                direction,
+                100 * meanDelayErrorNs / configured.delayNs(),
+                meanDelayErrorNs / 1e6,
+                configured.delayNs() / 1e6));
     }
 }

@@ -1,8 +1,8 @@
 package io.fizeau.transports.link;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.transports.link.impair.Impairment;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,75 +14,71 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * What a link that impairs nothing reaches on this machine.
+ * The performance of a link without impairment on this host.
  *
- * @param packetsPerSecond how many small datagrams a second it carries one way, from a thread that both sends and receives.
- * @param roundTripNs the median round trip of a datagram through it, answered by the thread that sent it.
- * @param loopbackRoundTripNs the same without the link.
+ * @param packetsPerSecond the one-way rate of small datagrams, with one thread sending and receiving.
+ * @param roundTripNs the median RTT of a datagram through the link, echoed by the sending thread.
+ * @param loopbackRoundTripNs the median RTT without the link.
  */
 public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRoundTripNs) {
-    private static final int BYTES = 64;
+    private static final int DATAGRAM_BYTES = 64;
     private static final int BUFFER_BYTES = 1 << 20;
-    /** Enough to keep the link busy, few enough for every buffer on the way. */
-    private static final int IN_FLIGHT = 128;
+    /** Enough to saturate the link without overflowing any buffer. */
+    private static final int MAX_IN_FLIGHT = 128;
 
-    private static final int MOST_TRIPS = 200_000;
-    private static final long LOST_NS = 100_000_000;
+    private static final int MAX_SAMPLES = 200_000;
+    private static final long LOSS_TIMEOUT_NS = 100_000_000;
 
     /**
-     * Measures. The calling thread spins.
+     * Measures the link. The calling thread spins.
      *
-     * @param link a link that nothing else uses; afterwards it impairs nothing.
-     * @param duration how long, in all.
-     * @return what was found.
-     * @throws TransportException if nothing comes through.
+     * @param link an otherwise unused link; its impairment is cleared.
+     * @param duration the total duration.
+     * @throws TransportException if no datagram crosses the link.
      */
     public static LinkSpeed measure(final Link link, final Duration duration) {
         link.apply(Impairment.NONE);
-        final long eachNs = duration.toNanos() / 3;
-        try (DatagramChannel server = bound(link.serverBind());
-                DatagramChannel client = connected(link.reach(address(server)).text())) {
-            final long rate = flood(server, client, eachNs);
-            final long throughLink = roundTrip(server, client, eachNs);
-            return new LinkSpeed(rate, throughLink, loopbackRoundTrip(eachNs));
+        final long phaseNs = duration.toNanos() / 3;
+        try (DatagramChannel server = openBound(link.serverBindAddress());
+                DatagramChannel client =
+                        openConnected(link.routeTo(address(server)).text())) {
+            final long rate = measureRate(server, client, phaseNs);
+            final long linkRttNs = measureRttNs(server, client, phaseNs);
+            return new LinkSpeed(rate, linkRttNs, measureLoopbackRttNs(phaseNs));
         } catch (final IOException e) {
             throw new TransportException(NextStep.FAIL_RUN, "the link cannot be measured: " + e.getMessage(), e);
         }
     }
 
-    /**
-     * What the link adds to a round trip.
-     *
-     * @return ns.
-     */
+    /** Returns the RTT that the link adds to loopback. */
     public long addedRoundTripNs() {
         return roundTripNs - loopbackRoundTripNs;
     }
 
-    private static long loopbackRoundTrip(final long lengthNs) throws IOException {
-        try (DatagramChannel server = bound(HostPort.loopback().text());
-                DatagramChannel client = connected(address(server).text())) {
-            return roundTrip(server, client, lengthNs);
+    private static long measureLoopbackRttNs(final long durationNs) throws IOException {
+        try (DatagramChannel server = openBound(HostPort.loopback().text());
+                DatagramChannel client = openConnected(address(server).text())) {
+            return measureRttNs(server, client, durationNs);
         }
     }
 
-    private static long flood(final DatagramChannel server, final DatagramChannel client, final long lengthNs)
+    private static long measureRate(final DatagramChannel server, final DatagramChannel client, final long durationNs)
             throws IOException {
-        final ByteBuffer message = ByteBuffer.allocateDirect(BYTES);
+        final ByteBuffer message = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
         final long startNs = System.nanoTime();
-        final long countFromNs = startNs + lengthNs / 4;
+        final long countFromNs = startNs + durationNs / 4;
         long lastNs = startNs;
         long nowNs = startNs;
         long sent = 0;
         long received = 0;
         long counted = 0;
-        while (nowNs - startNs < lengthNs) {
-            if (sent - received < IN_FLIGHT) {
+        while (nowNs - startNs < durationNs) {
+            if (sent - received < MAX_IN_FLIGHT) {
                 message.clear();
                 client.write(message);
                 sent++;
-            } else if (nowNs - lastNs > LOST_NS) {
-                // Some got lost, which is not asked here.
+            } else if (nowNs - lastNs > LOSS_TIMEOUT_NS) {
+                // Treat the outstanding datagrams as lost; loss is not measured here.
                 received = sent;
             }
             message.clear();
@@ -94,50 +90,50 @@ public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRo
             nowNs = System.nanoTime();
         }
         if (counted == 0) {
-            throw new IOException("no datagram came through");
+            throw new IOException("no datagram crossed the link");
         }
         return counted * Duration.ofSeconds(1).toNanos() / (nowNs - countFromNs);
     }
 
-    private static long roundTrip(final DatagramChannel server, final DatagramChannel client, final long lengthNs)
+    private static long measureRttNs(final DatagramChannel server, final DatagramChannel client, final long durationNs)
             throws IOException {
-        final long[] samples = new long[MOST_TRIPS];
-        final ByteBuffer message = ByteBuffer.allocateDirect(BYTES);
-        // What the flood has left in the buffers.
+        final long[] samples = new long[MAX_SAMPLES];
+        final ByteBuffer message = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
+        // Drain the datagrams left by the rate measurement.
         while (server.receive(message) != null) {
             message.clear();
         }
         final long startNs = System.nanoTime();
         int count = 0;
-        while (count < MOST_TRIPS && System.nanoTime() - startNs < lengthNs) {
+        while (count < MAX_SAMPLES && System.nanoTime() - startNs < durationNs) {
             final long sentNs = System.nanoTime();
             message.clear();
             client.write(message);
-            if (!isBack(server, client, message, sentNs)) {
+            if (!echoAndReceive(server, client, message, sentNs)) {
                 continue;
             }
             samples[count++] = System.nanoTime() - sentNs;
         }
         if (count == 0) {
-            throw new IOException("no round trip came back");
+            throw new IOException("no round trip completed");
         }
-        // The first are cold.
+        // Discard the first quarter as warm-up.
         Arrays.sort(samples, count / 4, count);
         return samples[count / 4 + (count - count / 4) / 2];
     }
 
-    private static boolean isBack(
+    private static boolean echoAndReceive(
             final DatagramChannel server, final DatagramChannel client, final ByteBuffer message, final long sentNs)
             throws IOException {
-        boolean isAnswered = false;
-        while (System.nanoTime() - sentNs < LOST_NS) {
+        boolean isEchoed = false;
+        while (System.nanoTime() - sentNs < LOSS_TIMEOUT_NS) {
             message.clear();
-            if (!isAnswered) {
+            if (!isEchoed) {
                 final SocketAddress from = server.receive(message);
                 if (from != null) {
                     message.flip();
                     server.send(message, from);
-                    isAnswered = true;
+                    isEchoed = true;
                 }
             } else if (client.read(message) > 0) {
                 return true;
@@ -146,11 +142,11 @@ public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRo
         return false;
     }
 
-    static DatagramChannel bound(final String address) throws IOException {
+    static DatagramChannel openBound(final String address) throws IOException {
         return open(address, true);
     }
 
-    static DatagramChannel connected(final String address) throws IOException {
+    static DatagramChannel openConnected(final String address) throws IOException {
         return open(address, false);
     }
 
@@ -159,8 +155,8 @@ public record LinkSpeed(long packetsPerSecond, long roundTripNs, long loopbackRo
         try {
             channel.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
             channel.configureBlocking(false);
-            final SocketAddress place = HostPort.parse(address).resolve();
-            return isServer ? channel.bind(place) : channel.connect(place);
+            final SocketAddress socketAddress = HostPort.parse(address).resolve();
+            return isServer ? channel.bind(socketAddress) : channel.connect(socketAddress);
         } catch (final IOException | RuntimeException e) {
             channel.close();
             throw e;

@@ -8,15 +8,11 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
-/** The kinds of link that there are. Stateless. */
+/** The registry of link kinds. Stateless. */
 public final class Links {
     private Links() {}
 
-    /**
-     * All kinds, available or not.
-     *
-     * @return the kinds in the order of preference, the one that can do most first.
-     */
+    /** Returns all link kinds, available or not, with the most capable first. */
     public static List<LinkKind> all() {
         // The order of the provider file is the order of preference.
         return ServiceLoader.load(LinkKind.class, LinkKind.class.getClassLoader()).stream()
@@ -25,28 +21,25 @@ public final class Links {
     }
 
     /**
-     * A kind by its name.
+     * Returns the link kind with the given name.
      *
-     * @param name the name.
-     * @return the kind.
-     * @throws TransportException if there is none; the message lists them.
+     * @throws TransportException if it is unknown; the message lists the valid names.
      */
     public static LinkKind named(final String name) {
         return all().stream()
                 .filter(kind -> kind.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> TransportException.badRequest("link=" + name + " is none of "
+                .orElseThrow(() -> TransportException.badRequest("link=" + name + " must be one of "
                         + all().stream().map(LinkKind::name).collect(Collectors.joining(", "))));
     }
 
     /**
-     * Whether a link has anything to impair of what a transport sends.
+     * Returns why a link cannot impair a transport, or empty if the transport uses host and port addresses.
      *
-     * @param link the name of the link's kind.
-     * @param transport the spec of the transport.
-     * @return why not; empty if it listens at a host and port.
+     * @param link the name of the link kind.
+     * @param transport the transport spec.
      */
-    public static Optional<String> refusal(final String link, final String transport) {
+    public static Optional<String> unsupportedReason(final String link, final String transport) {
         return Transports.installed().resolve(transport).loopbackAddress() instanceof HostPort
                 ? Optional.empty()
                 : Optional.of(

@@ -5,40 +5,37 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * What TCP does on the routes of a link, without a change to the application (ip-route(8)): the kernel takes it from the route when
- * a connection begins. Immutable.
+ * Per-route TCP parameters (ip-route(8)), which the kernel applies to new connections without application changes.
+ * Immutable.
  *
- * @param congestion the congestion control, such as {@code reno}, {@code cubic} or {@code bbr}; empty for the system's.
- * @param rtoMinMs the least retransmission time-out in milliseconds, 1 to 60 000; 0 for the system's, which is 200.
- * @param quickAck whether each segment is acknowledged at once rather than up to 40 ms later.
+ * @param congestion the congestion control algorithm, such as {@code reno}, {@code cubic} or {@code bbr}; empty for the
+ *     system default.
+ * @param rtoMinMs the min RTO in milliseconds, 1 to 60 000; 0 for the system default of 200.
+ * @param quickAck whether to disable delayed ACKs, which wait up to 40 ms.
  */
 public record TcpRoute(String congestion, long rtoMinMs, boolean quickAck) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9_-]{0,15}");
-    private static final long LONGEST_RTO_MS = 60_000;
+    private static final long MAX_RTO_MS = 60_000;
 
-    /** Whatever the system does. */
+    /** The system defaults. */
     public static final TcpRoute SYSTEM = new TcpRoute("", 0, false);
 
-    /** Checks the values. */
+    /** Validates the values. */
     public TcpRoute {
         if (!NAME.matcher(congestion).matches()) {
             throw TransportException.badRequest(
                     "congestion=" + congestion + " must be a name such as reno, cubic or bbr");
         }
-        if (rtoMinMs < 0 || rtoMinMs > LONGEST_RTO_MS) {
-            throw TransportException.badRequest(
-                    "rtoMin=" + rtoMinMs + "ms must be from 1 ms to " + LONGEST_RTO_MS + " ms");
+        if (rtoMinMs < 0 || rtoMinMs > MAX_RTO_MS) {
+            throw TransportException.badRequest("rtoMin=" + rtoMinMs + "ms must be from 1 ms to " + MAX_RTO_MS + " ms");
         }
     }
 
     /**
-     * From a time.
+     * Creates route parameters.
      *
-     * @param congestion as above.
-     * @param rtoMin the least retransmission time-out in whole milliseconds, zero for the system's.
-     * @param quickAck as above.
-     * @return the route.
-     * @throws TransportException if a value is out of its range.
+     * @param rtoMin the min RTO in whole milliseconds, or zero for the system default.
+     * @throws TransportException if a value is out of range.
      */
     public static TcpRoute of(final String congestion, final Duration rtoMin, final boolean quickAck) {
         if (rtoMin.toNanosPart() % 1_000_000 != 0) {
@@ -48,20 +45,15 @@ public record TcpRoute(String congestion, long rtoMinMs, boolean quickAck) {
     }
 
     /**
-     * For a note.
-     *
-     * @return such as {@code congctl cubic rto_min 10ms quickack 1}, the words of ip-route(8); {@code system} if nothing is pinned.
+     * Returns the parameters in ip-route(8) syntax, such as {@code congctl cubic rto_min 10ms quickack 1}, or
+     * {@code system} for the defaults.
      */
     public String text() {
-        return equals(SYSTEM) ? "system" : words();
+        return equals(SYSTEM) ? "system" : ipRouteArguments();
     }
 
-    /**
-     * The words that ip-route(8) takes.
-     *
-     * @return words with a space between two; empty if nothing is pinned.
-     */
-    public String words() {
+    /** Returns the space-separated arguments for ip-route(8), which are empty for the defaults. */
+    public String ipRouteArguments() {
         final String control = congestion.isEmpty() ? "" : "congctl " + congestion;
         final String rtoMin = rtoMinMs > 0 ? " rto_min " + rtoMinMs + "ms" : "";
         return (control + rtoMin + (quickAck ? " quickack 1" : "")).strip();

@@ -1,4 +1,7 @@
-/** A bad link between client and server on this machine: what a link is, which there are, and how a process asks the one that holds it. */
+/**
+ * Network emulation between client and server: the link SPI, the registry of link kinds, and cross-process link
+ * control.
+ */
 @NullMarked
 package io.fizeau.transports.link;
 

@@ -1,33 +1,32 @@
 package io.fizeau.transports.loop;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import org.jspecify.annotations.Nullable;
 
-/** What all connections have alike: a peer, limits, and what the user attached. */
+/** Base class for connections. Holds the remote address, the limits and the user's attachment. */
 public abstract class BaseConnection implements Connection {
-    private final Address remote;
-    private final Driving driving;
+    private final Address remoteAddress;
+    private final ThreadingMode threadingMode;
     private final int maxMessageBytes;
     private volatile @Nullable Object attachment;
 
     /**
-     * Creates one that knows its peer.
+     * Creates a connection.
      *
-     * @param remote the peer's address, or where it came in if it has none of its own.
-     * @param driving whose thread delivers.
-     * @param maxMessageBytes the longest message, in bytes.
+     * @param remoteAddress the peer's address, or the listener's if the peer has none.
      */
-    protected BaseConnection(final Address remote, final Driving driving, final int maxMessageBytes) {
-        this.remote = remote;
-        this.driving = driving;
+    protected BaseConnection(
+            final Address remoteAddress, final ThreadingMode threadingMode, final int maxMessageBytes) {
+        this.remoteAddress = remoteAddress;
+        this.threadingMode = threadingMode;
         this.maxMessageBytes = maxMessageBytes;
     }
 
     @Override
-    public final Driving driving() {
-        return driving;
+    public final ThreadingMode threadingMode() {
+        return threadingMode;
     }
 
     @Override
@@ -37,7 +36,7 @@ public abstract class BaseConnection implements Connection {
 
     @Override
     public final Address remoteAddress() {
-        return remote;
+        return remoteAddress;
     }
 
     @Override

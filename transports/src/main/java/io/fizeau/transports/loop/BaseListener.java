@@ -1,29 +1,27 @@
 package io.fizeau.transports.loop;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What most listeners have alike: an address, the handler of accepted connections, and the counts of peers. */
+/** Base class for listeners. Holds the address, the handler for accepted connections and the accept counters. */
 public abstract class BaseListener implements Listener {
     private final Address address;
-    private final Driving driving;
+    private final ThreadingMode threadingMode;
     private final ConnectionHandler handler;
     private final AtomicLong accepted = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
 
     /**
-     * For subclasses.
+     * Creates a listener.
      *
-     * @param address where it listens.
-     * @param driving whose thread accepts.
      * @param handler the user's handler for accepted connections.
      */
-    protected BaseListener(final Address address, final Driving driving, final ConnectionHandler handler) {
+    protected BaseListener(final Address address, final ThreadingMode threadingMode, final ConnectionHandler handler) {
         this.address = address;
-        this.driving = driving;
+        this.threadingMode = threadingMode;
         this.handler = handler;
     }
 
@@ -33,21 +31,21 @@ public abstract class BaseListener implements Listener {
     }
 
     @Override
-    public final Driving driving() {
-        return driving;
+    public final ThreadingMode threadingMode() {
+        return threadingMode;
     }
 
-    /** The user's handler for accepted connections. */
+    /** Returns the user's handler for accepted connections. */
     public final ConnectionHandler handler() {
         return handler;
     }
 
-    /** Counts a peer that was accepted. By any thread. */
+    /** Counts an accepted peer. Thread-safe. */
     public final void onAccepted() {
         accepted.incrementAndGet();
     }
 
-    /** Counts a peer that was refused. By any thread. */
+    /** Counts a rejected peer. Thread-safe. */
     public final void onRejected() {
         rejected.incrementAndGet();
     }

@@ -3,21 +3,21 @@ package io.fizeau.transports.loop;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What most transports have alike. Unless a subclass says otherwise, either thread can drive a node, and its addresses are host and
- * port. Immutable and thread-safe.
+ * Base class for transports. By default, both threading modes are supported and addresses are host and port. Immutable
+ * and thread-safe.
  */
 public abstract class BaseTransport implements Transport {
     private final String name;
@@ -25,11 +25,11 @@ public abstract class BaseTransport implements Transport {
     private final List<Option<?>> options;
 
     /**
-     * For subclasses.
+     * Creates a transport.
      *
-     * @param name the name in spec strings.
-     * @param description one line for a person who chooses.
-     * @param options its own options, in the order in which they are shown.
+     * @param name the name used in spec strings.
+     * @param description a one-line description for the help.
+     * @param options the transport-specific options, in display order.
      */
     protected BaseTransport(final String name, final String description, final List<Option<?>> options) {
         this.name = name;
@@ -53,8 +53,8 @@ public abstract class BaseTransport implements Transport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return DrivingSupport.BOTH;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return ThreadingSupport.BOTH;
     }
 
     @Override
@@ -63,14 +63,12 @@ public abstract class BaseTransport implements Transport {
     }
 
     /**
-     * What all reliable transports promise.
+     * Returns the guarantees common to all reliable transports, plus the given ones.
      *
-     * @param maxMessageBytes the longest message.
-     * @param livenessNs within what time a peer's end is noticed.
-     * @param more what this one promises beyond that.
-     * @return the guarantees.
+     * @param livenessNs the max time to detect a dead peer.
      */
-    public static Guarantees reliable(final int maxMessageBytes, final long livenessNs, final Guarantee... more) {
+    public static Guarantees reliable(
+            final int maxMessageBytes, final long livenessNs, final Guarantee... additionalGuarantees) {
         return Guarantees.connected(
                         maxMessageBytes,
                         livenessNs,
@@ -79,17 +77,12 @@ public abstract class BaseTransport implements Transport {
                         Guarantee.KEEPS_BOUNDARIES,
                         Guarantee.CONNECTED,
                         Guarantee.FLOW_CONTROLLED)
-                .with(more);
+                .with(additionalGuarantees);
     }
 
-    /**
-     * Joins lists of options.
-     *
-     * @param parts the lists, in the order in which they are shown.
-     * @return all of them.
-     */
+    /** Concatenates option lists in order. */
     @SafeVarargs
-    protected static List<Option<?>> joined(final List<Option<?>>... parts) {
+    protected static List<Option<?>> concatOptions(final List<Option<?>>... parts) {
         final List<Option<?>> all = new ArrayList<>();
         for (final List<Option<?>> part : parts) {
             all.addAll(part);
@@ -98,27 +91,22 @@ public abstract class BaseTransport implements Transport {
     }
 
     /**
-     * Whose thread drives a node, where either can.
-     *
-     * @param settings values for the common options.
-     * @return the caller's unless the settings ask for the node's own.
+     * Returns the threading mode for a transport that supports both: caller-driven unless the settings request internal
+     * threads.
      */
-    protected static Driving drivingOf(final Settings settings) {
-        return DrivingSupport.BOTH.forConnecting(settings.get(CommonOptions.DRIVING));
+    protected static ThreadingMode threadingModeOf(final Settings settings) {
+        return ThreadingSupport.BOTH.clientMode(settings.get(CommonOptions.THREADING));
     }
 
     /**
-     * Starts a thread for a node that drives itself, see {@link OwnDriving}.
+     * Wraps the node in an {@link EventLoopNode} if the settings request internal threads, and otherwise returns it as is.
      *
      * @param node a node whose {@code poll} never blocks.
-     * @param settings values for the common options.
-     * @param context makes the thread and takes the errors.
-     * @return the node to hand out.
      */
-    protected static Node driven(final Node node, final Settings settings, final NodeContext context) {
-        return drivingOf(settings) == Driving.CALLER
+    protected static Node applyThreadingMode(final Node node, final Settings settings, final NodeContext context) {
+        return threadingModeOf(settings) == ThreadingMode.CALLER
                 ? node
-                : OwnDriving.start(
+                : EventLoopNode.start(
                         node, () -> {}, settings.get(CommonOptions.IDLE).newStrategy(), context);
     }
 }

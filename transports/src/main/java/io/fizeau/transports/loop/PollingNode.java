@@ -1,145 +1,31 @@
 package io.fizeau.transports.loop;
 
-import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.transport.CloseReason;
-import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.core.transport.SendStatus;
 import org.agrona.collections.ArrayUtil;
 
 /**
- * A node over memory: it looks at its listeners and connections, one after the other. What closes may come from any thread, the rest
- * from one, the driving thread.
+ * Base class for memory-based nodes, which poll their listeners and connections round-robin. Close methods are
+ * thread-safe; everything else must be called by the polling thread.
  */
 public abstract class PollingNode implements Node {
-    private final int maxMessageBytes;
-    private final Driving driving;
-    private final NodeContext context;
+    final int maxMessageBytes;
+    final ThreadingMode threadingMode;
+    final NodeContext context;
 
-    private final Object guard = new Object();
-    private volatile PolledConnection[] connections = {}; // under the guard
-    private volatile PolledListener[] listeners = {}; // under the guard
-    private volatile boolean isClosed; // under the guard
-    private int turn; // by the driving thread
+    private final Object lock = new Object();
+    private volatile PolledConnection[] connections = {}; // writes guarded by lock
+    private volatile PolledListener[] listeners = {}; // writes guarded by lock
+    private volatile boolean isClosed; // writes guarded by lock
+    private int roundRobinIndex; // polling thread only
 
-    /** A connection of such a node. */
-    public abstract static class PolledConnection extends LivingConnection {
-        /** Gets the messages. */
-        protected final ConnectionHandler handler;
-
-        /** Always the same. */
-        protected final Lifecycle life;
-
-        private final boolean isOwnDriven;
-
-        /** Whether a send was refused because the peer is gone. By the sending thread. */
-        protected volatile boolean isRefused;
-
-        /** Whether the handler wants the same message again. By the delivering thread. */
-        protected boolean isRetrying;
-
-        /**
-         * For subclasses.
-         *
-         * @param transport the transport's name.
-         * @param remote the listener's address.
-         * @param node whose it is.
-         * @param handler the user's handler.
-         * @param isAccepted whether the peer connected to us.
-         */
-        @SuppressWarnings("this-escape") // the life only keeps it: nothing is called before the node drives it
-        protected PolledConnection(
-                final String transport,
-                final Address remote,
-                final PollingNode node,
-                final ConnectionHandler handler,
-                final boolean isAccepted) {
-            super(transport, remote, node.driving, node.maxMessageBytes);
-            this.isOwnDriven = node.driving == Driving.OWN;
-            this.handler = handler;
-            this.life = new Lifecycle(this, handler, node.context.errors(), this::release, !isAccepted);
-        }
-
-        /**
-         * Delivers. By the delivering thread.
-         *
-         * @param limit how many messages at the most.
-         * @return how many were consumed.
-         */
-        protected abstract int receive(int limit);
-
-        /** Frees what it holds: it has closed. Once, by any thread. */
-        protected abstract void release();
-
-        @Override
-        protected final Lifecycle life() {
-            return life;
-        }
-
-        @Override
-        public int poll(final int limit) {
-            return isOwnDriven ? 0 : receive(limit);
-        }
-
-        @Override
-        public final SendStatus flush() {
-            return switch (life.state()) { // read once: it may open meanwhile
-                case CONNECTING -> SendStatus.NOT_CONNECTED;
-                case OPEN -> SendStatus.ACCEPTED;
-                case CLOSED -> SendStatus.CLOSED;
-            };
-        }
-
-        /**
-         * Closes it, as all that the peer has sent is consumed, or never will be. By the delivering thread.
-         *
-         * @param reason why, if all is consumed.
-         */
-        protected final void onPeerGone(final CloseReason reason) {
-            if (!isRetrying) {
-                life.close(reason);
-            } else if (isRefused) {
-                // The message waits for an answer that nobody will take.
-                life.close(CloseReason.PEER_LOST);
-            }
-        }
-    }
-
-    /** A listener of such a node. */
-    public abstract static class PolledListener extends BaseListener {
-        /**
-         * For subclasses.
-         *
-         * @param node whose it is.
-         * @param address where it listens.
-         * @param handler the user's handler for accepted connections.
-         */
-        protected PolledListener(final PollingNode node, final Address address, final ConnectionHandler handler) {
-            super(address, node.driving, handler);
-        }
-
-        /**
-         * Accepts what waits. By the driving thread.
-         *
-         * @return how many were accepted or refused.
-         */
-        protected abstract int accept();
-    }
-
-    /**
-     * For subclasses.
-     *
-     * @param maxMessageBytes the longest message.
-     * @param driving whose thread drives the node.
-     * @param context the node's name, and where its errors go.
-     */
-    protected PollingNode(final int maxMessageBytes, final Driving driving, final NodeContext context) {
+    /** Creates a node. */
+    protected PollingNode(final int maxMessageBytes, final ThreadingMode threadingMode, final NodeContext context) {
         this.maxMessageBytes = maxMessageBytes;
-        this.driving = driving;
+        this.threadingMode = threadingMode;
         this.context = context;
     }
 
@@ -148,34 +34,25 @@ public abstract class PollingNode implements Node {
         if (isClosed) {
             return 0;
         }
-        int work = advance();
+        int workCount = pollPendingConnects();
         for (final PolledListener listener : listeners) {
-            work += listener.accept();
+            workCount += listener.accept();
         }
-        final PolledConnection[] all = connections;
-        final int first = all.length > 1 ? turn++ & Integer.MAX_VALUE : 0;
-        for (int i = 0; i < all.length && work < limit; i++) {
-            // Starting with another one each time: none is starved by a small limit.
-            work += all[all.length == 1 ? 0 : (first + i) % all.length].receive(limit - work);
+        final PolledConnection[] snapshot = connections;
+        final int first = snapshot.length > 1 ? roundRobinIndex++ & Integer.MAX_VALUE : 0;
+        for (int i = 0; i < snapshot.length && workCount < limit; i++) {
+            // Rotate the starting point so that a small limit starves no connection.
+            workCount += snapshot[snapshot.length == 1 ? 0 : (first + i) % snapshot.length].receive(limit - workCount);
         }
-        return work;
+        return workCount;
     }
 
-    /**
-     * Goes on with what is not open yet. By the driving thread, at the beginning of each poll.
-     *
-     * @return how much was done.
-     */
-    protected abstract int advance();
+    /** Advances pending connects and returns the work count. Called at the start of each poll. */
+    protected abstract int pollPendingConnects();
 
-    /**
-     * Looks at a connection from now on; closes it if the node is closed.
-     *
-     * @param connection a new one.
-     * @return false if the node is closed.
-     */
+    /** Registers a connection for polling. If the node is closed, closes the connection and returns false. */
     protected final boolean add(final PolledConnection connection) {
-        synchronized (guard) {
+        synchronized (lock) {
             if (!isClosed) {
                 connections = ArrayUtil.add(connections, connection);
                 return true;
@@ -186,40 +63,38 @@ public abstract class PollingNode implements Node {
     }
 
     /**
-     * Looks at a listener from now on.
+     * Registers a listener for polling and returns it.
      *
-     * @param listener a new one.
-     * @return the same.
-     * @throws TransportException if the node is closed; the listener is, too, then.
+     * @throws TransportException if the node is closed, after closing the listener.
      */
     protected final Listener add(final PolledListener listener) {
-        synchronized (guard) {
+        synchronized (lock) {
             if (!isClosed) {
                 listeners = ArrayUtil.add(listeners, listener);
                 return listener;
             }
         }
         listener.close();
-        throw closed();
+        throw closedException();
     }
 
-    /** Looks at a connection no more. By any thread. */
-    public final void forget(final PolledConnection connection) {
-        synchronized (guard) {
+    /** Deregisters a connection. Thread-safe. */
+    public final void remove(final PolledConnection connection) {
+        synchronized (lock) {
             connections = ArrayUtil.remove(connections, connection);
         }
     }
 
-    /** Looks at a listener no more. By any thread. */
-    public final void forget(final PolledListener listener) {
-        synchronized (guard) {
+    /** Deregisters a listener. Thread-safe. */
+    public final void remove(final PolledListener listener) {
+        synchronized (lock) {
             listeners = ArrayUtil.remove(listeners, listener);
         }
     }
 
     @Override
     public void close() {
-        synchronized (guard) {
+        synchronized (lock) {
             isClosed = true;
         }
         for (final PolledListener listener : listeners) {
@@ -230,7 +105,7 @@ public abstract class PollingNode implements Node {
         }
     }
 
-    /** The connections that it looks at; not to be written to. */
+    /** Returns the registered connections. The array must not be modified. */
     protected final PolledConnection[] connections() {
         return connections;
     }
@@ -238,21 +113,21 @@ public abstract class PollingNode implements Node {
     /** Throws if the node is closed. */
     protected final void requireOpen() {
         if (isClosed) {
-            throw closed();
+            throw closedException();
         }
     }
 
-    /** That the node was used after its end. */
-    protected final TransportException closed() {
+    /** Returns the exception for use after close. */
+    protected final TransportException closedException() {
         return TransportException.badRequest("node " + context.name() + " is closed: open a new one");
     }
 
-    /** The longest message. */
+    /** Returns the max message length. */
     public final int maxMessageBytes() {
         return maxMessageBytes;
     }
 
-    /** Its name, and where its errors go. */
+    /** Returns the node's context. */
     protected final NodeContext context() {
         return context;
     }

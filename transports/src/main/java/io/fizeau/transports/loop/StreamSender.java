@@ -8,18 +8,18 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending half of a connection over a stream of bytes.
+ * The sending half of a connection over a byte stream.
  *
- * <p>Thread-safe only where the transport delivers on a thread of its own. There, one thread sends while the delivering thread writes
- * what callbacks left, and a lock keeps them apart. Where the caller delivers, one thread does both, and there is no lock.
+ * <p>Thread-safe only with internal threads, where a lock separates the user's sending thread from the polling thread,
+ * which writes data left over by callbacks. In caller-driven mode one thread does both and there is no lock.
  */
 public abstract class StreamSender {
     private final @Nullable ReentrantLock lock;
-    private volatile boolean isBroken; // under the lock
-    private volatile boolean wasReset; // under the lock
+    private volatile boolean isBroken; // writes guarded by lock
+    private volatile boolean wasReset; // writes guarded by lock
 
     /**
-     * For subclasses.
+     * Creates a sender.
      *
      * @param isConcurrent whether two threads may send.
      */
@@ -27,101 +27,88 @@ public abstract class StreamSender {
         this.lock = isConcurrent ? new ReentrantLock() : null;
     }
 
-    /**
-     * Whether the socket takes nothing more, ever.
-     *
-     * @return true from the first failed write on.
-     */
+    /** Returns whether a write has failed. The socket accepts no more data after that. */
     public final boolean isBroken() {
         return isBroken;
     }
 
-    /**
-     * Whether a write failed because the peer has reset the connection.
-     *
-     * @return false also while no write has failed.
-     */
+    /** Returns whether a write failed because the peer reset the connection. */
     public final boolean wasReset() {
         return wasReset;
     }
 
-    /** As {@link io.fizeau.core.transport.Connection#send}. */
+    /** Implements {@link io.fizeau.core.transport.Connection#send}. */
     public final SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        if (lock == null) { // the hot path of a sender that gathers: some nanoseconds for each message
-            return offer(buffer, offset, length);
+        if (lock == null) { // hot path of batched sends, which take a few nanoseconds per message
+            return doSend(buffer, offset, length);
         }
         lock();
         try {
-            return offer(buffer, offset, length);
+            return doSend(buffer, offset, length);
         } finally {
             unlock();
         }
     }
 
-    /** As {@link io.fizeau.core.transport.Connection#flush()}. */
+    /** Implements {@link io.fizeau.core.transport.Connection#flush()}. */
     public final SendStatus flush() {
         lock();
         try {
-            return writeOut();
+            return doFlush();
         } finally {
             unlock();
         }
     }
 
-    /** As {@link io.fizeau.core.transport.Connection#shutdownOutput()}. */
+    /** Implements {@link io.fizeau.core.transport.Connection#shutdownOutput()}. */
     public final SendStatus shutdownOutput() {
         lock();
         try {
-            return endOutput();
+            return doShutdownOutput();
         } finally {
             unlock();
         }
     }
 
-    /** Writes what is left over. If another thread is sending, that one does it, and this one goes on at once. */
-    public final void pushOn() {
+    /** Writes pending bytes. Returns immediately if another thread is sending, since that thread writes them. */
+    public final void tryWritePending() {
         if (lock == null || lock.tryLock()) {
             try {
-                push();
+                doWritePending();
             } finally {
                 unlock();
             }
         }
     }
 
-    /** {@link #send} under the lock. */
-    protected abstract SendStatus offer(DirectBuffer buffer, int offset, int length);
+    /** Performs {@link #send} with the lock held. */
+    protected abstract SendStatus doSend(DirectBuffer buffer, int offset, int length);
 
-    /** {@link #flush} under the lock. */
-    protected abstract SendStatus writeOut();
+    /** Performs {@link #flush} with the lock held. */
+    protected abstract SendStatus doFlush();
 
-    /** {@link #shutdownOutput} under the lock. */
-    protected abstract SendStatus endOutput();
+    /** Performs {@link #shutdownOutput} with the lock held. */
+    protected abstract SendStatus doShutdownOutput();
 
-    /** {@link #pushOn} under the lock. */
-    protected abstract void push();
+    /** Performs {@link #tryWritePending} with the lock held. */
+    protected abstract void doWritePending();
 
-    /** Keeps other threads out until {@link #unlock()}, if there are any. */
+    /** Acquires the lock if the sender is concurrent. */
     protected final void lock() {
         if (lock != null) {
             lock.lock();
         }
     }
 
-    /** Lets other threads in. */
+    /** Releases the lock if the sender is concurrent. */
     protected final void unlock() {
         if (lock != null) {
             lock.unlock();
         }
     }
 
-    /**
-     * Notes that the socket takes nothing more. The delivering thread will find the end of the stream, after what the peer sent
-     * before it.
-     *
-     * @param e why a write failed.
-     */
-    protected final void breakOff(final IOException e) {
+    /** Marks the sender as broken. The polling thread will read end of stream after the peer's remaining data. */
+    protected final void onWriteFailure(final IOException e) {
         isBroken = true;
         wasReset = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("reset");
     }

@@ -1,4 +1,4 @@
-/** What transports share whatever they run over: the life of a connection, threads of their own, and base classes. */
+/** Base classes, connection lifecycle and event loop shared by all transports. */
 @NullMarked
 package io.fizeau.transports.loop;
 

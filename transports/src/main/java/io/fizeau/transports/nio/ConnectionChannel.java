@@ -1,21 +1,19 @@
 package io.fizeau.transports.nio;
 
-import io.fizeau.core.address.Address;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 
 /**
- * The bytes of one connection, over a socket that does not block.
+ * The byte stream of one connection over a non-blocking socket.
  *
- * <p><b>Thread-safety.</b> {@link #handshake()}, {@link #read} and {@link #hasInput()} are called by the driving thread;
- * {@link #write} by one thread at a time, which may be another one and may do so during a read; {@link #wantsWrite()} and
- * {@link #close()} by any thread at any time.
+ * <p><b>Thread safety.</b> {@link #handshake()}, {@link #read} and {@link #hasBufferedInput()} are called by the polling
+ * thread. {@link #write} is called by one thread at a time, possibly concurrently with a read. {@link #wantsWrite()}
+ * and {@link #close()} may be called by any thread.
  *
- * @implSpec {@code read} writes nothing to the socket: what it finds has to be answered (a key update, say) is kept, and
- *     {@link #wantsWrite()} says so; the connection then calls {@link #write}. What is kept, either way, is bounded. The steady
- *     path allocates nothing where that can be had.
+ * @implSpec {@code read} must not write to the socket. If the input requires a response, such as a TLS key update, the
+ *     channel buffers it and returns true from {@link #wantsWrite()}; the connection then calls {@link #write}.
+ *     Buffering is bounded in both directions. The steady state should not allocate.
  */
 public interface ConnectionChannel {
     /** Returns an estimate of the heap bytes that the channel retains, for the memory budget. */
@@ -24,123 +22,54 @@ public interface ConnectionChannel {
     }
 
     /**
-     * Moves on the handshake before the first bytes. Called when the socket is connected, and then whenever there may be
-     * something to read or room to write, until it is finished. Does not block.
+     * Advances the handshake without blocking. Called once the socket is connected, and then on each readiness event
+     * until complete.
      *
-     * @return true once it is finished, and bytes may flow.
-     * @throws PeerRefusedException if the peer does not speak the protocol or is not to be trusted.
-     * @throws IOException if the connection broke.
+     * @return true if the handshake is complete.
+     * @throws PeerRejectedException if the peer violates the protocol or is not trusted.
+     * @throws IOException if the connection failed.
      */
     boolean handshake() throws IOException;
 
     /**
-     * Reads what there is.
+     * Reads available bytes.
      *
-     * @param target where to, with room; at least one byte.
-     * @return how many bytes; 0 if there are none now; -1 after an orderly end.
-     * @throws PeerRefusedException if the peer broke the protocol.
-     * @throws IOException if the connection broke or the end was not an orderly one.
+     * @param target the destination, with at least one byte remaining.
+     * @return the number of bytes read, possibly 0, or -1 after an orderly shutdown.
+     * @throws PeerRejectedException if the peer violated the protocol.
+     * @throws IOException if the connection failed or ended abruptly.
      */
     int read(ByteBuffer target) throws IOException;
 
     /**
-     * Writes out what is kept, and then takes what it can.
+     * Writes buffered output, then as much of the source as possible.
      *
-     * @param source the bytes; it may be empty. Nothing is taken while kept bytes do not get out.
-     * @return how many of them were taken.
-     * @throws PeerRefusedException if what the peer sent before has made writing impossible; nobody waits for an end of its stream
-     *     then.
-     * @throws IOException if the connection broke.
+     * @param source the bytes, possibly none. It is not consumed while buffered output remains.
+     * @return the number of bytes consumed from the source.
+     * @throws PeerRejectedException if earlier input from the peer made writing impossible. The connection then closes
+     *     without waiting for end of stream.
+     * @throws IOException if the connection failed.
      */
     int write(ByteBuffer source) throws IOException;
 
     /**
-     * Whether {@link #read} or {@link #handshake()} has something to do that no selector will name, because it has left the socket
-     * already.
-     *
-     * @return true if it must be called again without waiting.
+     * Returns whether input has already been read from the socket, so that {@link #read} or {@link #handshake()} must
+     * be called again without waiting for the selector.
      */
-    boolean hasInput();
+    boolean hasBufferedInput();
 
-    /**
-     * Whether bytes are kept that the socket did not take, or that nobody has tried to write yet.
-     *
-     * @return true if {@link #write} must be called, when the socket has room.
-     */
+    /** Returns whether output is buffered, so that {@link #write} must be called when the socket is writable. */
     boolean wantsWrite();
 
     /**
-     * Half-closes it: the peer reads an orderly end behind what was written, and can still be read from. Called by the writing thread,
-     * once, with nothing left to be written; what the socket does not take at once is kept.
+     * Half-closes the connection: the peer reads end of stream after the written data, and reading remains possible.
+     * Called once by the writing thread after all data is written. Output that the socket does not accept immediately
+     * is buffered.
      *
-     * @throws IOException if the connection broke.
+     * @throws IOException if the connection failed.
      */
     void shutdownOutput() throws IOException;
 
-    /**
-     * Closes the socket, after one attempt, which does not wait, to tell the peer. Idempotent.
-     *
-     * @throws IOException if the socket does not close.
-     */
+    /** Closes the socket after one non-blocking attempt to notify the peer. Idempotent. */
     void close() throws IOException;
-
-    /** Puts onto a socket what lies between it and the bytes of a connection: nothing, or TLS. One for each node. */
-    @FunctionalInterface
-    interface ChannelFactory {
-        /** Nothing: the bytes are the socket's. */
-        ChannelFactory PLAIN = (socket, peer, isAccepted) -> new PlainChannel(socket);
-
-        /**
-         * Makes the channel of one connection. By the driving thread.
-         *
-         * @param socket the socket, non-blocking; of one that connects, not connected yet. The new channel owns it.
-         * @param peer who is there, or is to be.
-         * @param isAccepted whether the peer connected to us.
-         * @return a new channel.
-         * @throws IOException if it cannot be made; the socket is then closed by the caller.
-         */
-        ConnectionChannel channel(SocketChannel socket, Address peer, boolean isAccepted) throws IOException;
-
-        /**
-         * The socket itself.
-         *
-         * @param socket it.
-         */
-        record PlainChannel(SocketChannel socket) implements ConnectionChannel {
-            @Override
-            public boolean handshake() {
-                return true;
-            }
-
-            @Override
-            public int read(final ByteBuffer target) throws IOException {
-                return socket.read(target);
-            }
-
-            @Override
-            public int write(final ByteBuffer source) throws IOException {
-                return socket.write(source);
-            }
-
-            @Override
-            public boolean hasInput() {
-                return false;
-            }
-
-            @Override
-            public boolean wantsWrite() {
-                return false;
-            }
-
-            @Override
-            public void shutdownOutput() throws IOException {
-                socket.shutdownOutput();
-            }
-
-            @Override
-            public void close() throws IOException {
-                socket.close();
-            }
-        }
-    }
 }

@@ -7,114 +7,114 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a node has: its listeners and connections, and which of them are read directly. Thread-safe: what ends a connection or a
- * listener comes from any thread.
+ * The listeners and connections of a node, including the subset that is read without the selector. Thread-safe, because
+ * any thread may close a connection or listener.
  */
 final class ConnectionRegistry {
-    private static final NioConnection[] NONE = {};
+    private static final NioConnection[] NO_CONNECTIONS = {};
 
-    private final int mostDirect;
-    private final String node;
-    private final Object guard = new Object();
-    private final Set<NioConnection> connections = new HashSet<>(); // under the guard
-    private final Set<NioListener> listeners = new HashSet<>(); // under the guard
-    private final Set<NioConnection> open = new HashSet<>(); // under the guard
+    private final int maxDirectReads;
+    private final String nodeName;
+    private final Object lock = new Object();
+    private final Set<NioConnection> connections = new HashSet<>(); // guarded by lock
+    private final Set<NioListener> listeners = new HashSet<>(); // guarded by lock
+    private final Set<NioConnection> openConnections = new HashSet<>(); // guarded by lock
 
-    private volatile NioConnection[] direct = NONE; // under the guard
-    private volatile boolean isClosed; // under the guard
+    private volatile NioConnection[] directReadConnections = NO_CONNECTIONS; // writes guarded by lock
+    private volatile boolean isClosed; // writes guarded by lock
 
-    /** What registers a socket with the selector, and throws as that does. */
-    interface Registration {
+    /** An action that registers a socket with the selector. */
+    interface SelectorRegistration {
         void register() throws IOException;
     }
 
-    ConnectionRegistry(final int mostDirect, final String node) {
-        this.mostDirect = mostDirect;
-        this.node = node;
+    ConnectionRegistry(final int maxDirectReads, final String nodeName) {
+        this.maxDirectReads = maxDirectReads;
+        this.nodeName = nodeName;
     }
 
-    void add(final NioConnection connection, final Registration registration) throws IOException {
-        synchronized (guard) {
+    void add(final NioConnection connection, final SelectorRegistration registration) throws IOException {
+        synchronized (lock) {
             requireOpen();
             registration.register();
             connections.add(connection);
         }
     }
 
-    void add(final NioListener listener, final Registration registration) throws IOException {
-        synchronized (guard) {
+    void add(final NioListener listener, final SelectorRegistration registration) throws IOException {
+        synchronized (lock) {
             requireOpen();
             registration.register();
             listeners.add(listener);
         }
     }
 
-    /** Reads a connection directly from now on, as long as there are few; gives those that have ceased to be read so. */
-    List<NioConnection> opened(final NioConnection connection) {
-        synchronized (guard) {
+    /**
+     * Records an open connection. If that exceeds the limit for direct reads, returns the connections that now depend
+     * on the selector.
+     */
+    List<NioConnection> onOpened(final NioConnection connection) {
+        synchronized (lock) {
             if (!connections.contains(connection)) {
-                return List.of(); // closed by another thread meanwhile
+                return List.of(); // closed concurrently
             }
-            open.add(connection);
-            final boolean wasDirect = direct.length > 0;
-            regroup();
-            return wasDirect && direct.length == 0 ? List.copyOf(open) : List.of();
+            openConnections.add(connection);
+            final boolean wasDirect = directReadConnections.length > 0;
+            updateDirectReads();
+            return wasDirect && directReadConnections.length == 0 ? List.copyOf(openConnections) : List.of();
         }
     }
 
     void remove(final NioConnection connection) {
-        synchronized (guard) {
+        synchronized (lock) {
             connections.remove(connection);
-            if (open.remove(connection)) {
-                regroup();
+            if (openConnections.remove(connection)) {
+                updateDirectReads();
             }
         }
     }
 
     void remove(final NioListener listener) {
-        synchronized (guard) {
+        synchronized (lock) {
             listeners.remove(listener);
         }
     }
 
-    private void regroup() {
-        direct = open.size() <= mostDirect ? open.toArray(NONE) : NONE;
+    private void updateDirectReads() {
+        directReadConnections =
+                openConnections.size() <= maxDirectReads ? openConnections.toArray(NO_CONNECTIONS) : NO_CONNECTIONS;
     }
 
-    /** The connections that are read without asking the selector; not to be written to. */
-    NioConnection[] direct() {
-        return direct;
+    /** Returns the connections that are read without the selector. The array must not be modified. */
+    NioConnection[] directReadConnections() {
+        return directReadConnections;
     }
 
     boolean isClosed() {
         return isClosed;
     }
 
-    List<NioConnection> open() {
-        synchronized (guard) {
-            return List.copyOf(open);
+    List<NioConnection> openConnections() {
+        synchronized (lock) {
+            return List.copyOf(openConnections);
         }
     }
 
     List<NioConnection> connections() {
-        synchronized (guard) {
+        synchronized (lock) {
             return List.copyOf(connections);
         }
     }
 
     List<NioListener> listeners() {
-        synchronized (guard) {
+        synchronized (lock) {
             return List.copyOf(listeners);
         }
     }
 
-    /**
-     * Takes nobody in from now on.
-     *
-     * @return false if it did so before.
-     */
+    /** Rejects further registrations. Returns false if already closed. */
     boolean close() {
-        synchronized (guard) {
+        synchronized (lock) {
             final boolean wasClosed = isClosed;
             isClosed = true;
             return !wasClosed;
@@ -123,7 +123,7 @@ final class ConnectionRegistry {
 
     void requireOpen() {
         if (isClosed) {
-            throw SocketErrors.nodeClosed(node);
+            throw SocketErrors.nodeClosed(nodeName);
         }
     }
 }

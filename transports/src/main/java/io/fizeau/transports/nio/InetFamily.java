@@ -2,7 +2,6 @@ package io.fizeau.transports.nio;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.transports.nio.SocketFamily.BoundSocket;
 import io.fizeau.transports.socket.SocketErrors;
 import io.fizeau.transports.socket.SocketOptions;
 import java.io.IOException;
@@ -12,10 +11,10 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * TCP over IPv4 and IPv6.
+ * TCP sockets over IPv4 and IPv6.
  *
- * @param transport the transport's name, for messages.
- * @param options what its sockets are set to.
+ * @param transport the transport name, for error messages.
+ * @param options the socket options.
  */
 public record InetFamily(String transport, SocketOptions options) implements SocketFamily {
     @Override
@@ -25,22 +24,22 @@ public record InetFamily(String transport, SocketOptions options) implements Soc
 
     @Override
     public BoundSocket bind(final Address address) {
-        final HostPort wanted = SocketErrors.requireHostPort(transport, address);
-        final InetSocketAddress socketAddress = wanted.resolve();
+        final HostPort bindAddress = SocketErrors.requireHostPort(transport, address);
+        final InetSocketAddress socketAddress = bindAddress.resolve();
         try {
-            final ServerSocketChannel channel = SocketFamily.setUp(ServerSocketChannel.open(), made -> {
-                options.applyReceiveBuffer(made::setOption);
-                made.bind(socketAddress, options.backlog());
+            final ServerSocketChannel channel = SocketFamily.initialize(ServerSocketChannel.open(), serverChannel -> {
+                options.applyReceiveBuffer(serverChannel::setOption);
+                serverChannel.bind(socketAddress, options.backlog());
             });
             return new BoundSocket(channel, HostPort.of((InetSocketAddress) channel.getLocalAddress()));
         } catch (final IOException e) {
-            throw SocketErrors.cannotListen(wanted, e);
+            throw SocketErrors.cannotListen(bindAddress, e);
         }
     }
 
     @Override
     public SocketChannel open() throws IOException {
-        return SocketFamily.setUp(SocketChannel.open(), this::configure);
+        return SocketFamily.initialize(SocketChannel.open(), this::configure);
     }
 
     @Override
@@ -49,13 +48,13 @@ public record InetFamily(String transport, SocketOptions options) implements Soc
     }
 
     @Override
-    public Address peerOf(final SocketChannel accepted, final Address listening) throws IOException {
+    public Address remoteAddressOf(final SocketChannel accepted, final Address listenAddress) throws IOException {
         return HostPort.of((InetSocketAddress) accepted.getRemoteAddress());
     }
 
-    /** A connect to a free local port from that very port meets itself: nobody listens there. */
+    /** Detects a TCP self-connect, which can occur when connecting to an unused local port. */
     @Override
-    public boolean metNobody(final SocketChannel connected) throws IOException {
+    public boolean isSelfConnected(final SocketChannel connected) throws IOException {
         return connected.getLocalAddress().equals(connected.getRemoteAddress());
     }
 }

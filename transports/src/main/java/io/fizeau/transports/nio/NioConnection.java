@@ -1,23 +1,21 @@
 package io.fizeau.transports.nio;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.memory.BufferLease;
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.framing.StreamFraming;
-import io.fizeau.transports.loop.Lifecycle;
-import io.fizeau.transports.loop.LivingConnection;
-import io.fizeau.transports.nio.NioStack.Wait;
-import io.fizeau.transports.nio.ReadyQueue.Selected;
+import io.fizeau.transports.framing.MessageCodec;
+import io.fizeau.transports.loop.ConnectionLifecycle;
+import io.fizeau.transports.loop.LifecycleConnection;
 import io.fizeau.transports.socket.MessageProgress;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
@@ -27,10 +25,10 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of a node: its way from the connect over the handshake to the messages, and its turns. The fields without
- * {@code volatile} belong to the driving thread, the sender to the sending one.
+ * A connection of an NIO node, from connect through handshake to message delivery. Non-volatile fields are confined to
+ * the polling thread; the sender is used by the sending thread.
  */
-final class NioConnection extends LivingConnection implements Selected {
+final class NioConnection extends LifecycleConnection implements Selectable {
     /** An estimate for the socket and the objects of a connection. */
     private static final long STATE_BYTES = 2 << 10;
 
@@ -39,45 +37,45 @@ final class NioConnection extends LivingConnection implements Selected {
     private final SocketChannel socket;
     private final ConnectionChannel channel;
     private final @Nullable NioListener listener;
-    private final Lifecycle life;
+    private final ConnectionLifecycle lifecycle;
     private final NioSender sender;
     private final NioReceiver receiver;
     private final long deadlineNs;
-    private final boolean isOwnDriven;
-    private final boolean flushesCallbacks;
-    private final AtomicBoolean isRefused = new AtomicBoolean();
+    private final boolean usesInternalThread;
+    private final boolean flushesAfterCallbacks;
+    private final AtomicBoolean isRejected = new AtomicBoolean();
     private final MessageProgress progress;
-    private @Nullable SelectionKey key; // written once, by the thread that made it
+    private @Nullable SelectionKey key; // written once, by the creating thread
     private boolean isConnected;
-    private boolean isShakenHands;
-    private boolean isReadingOff;
+    private boolean isHandshakeComplete;
+    private boolean isReadSuspended;
     private boolean isQueued;
-    private boolean isNamed;
-    private boolean isFlushDue;
-    private boolean isWatched;
+    private boolean isSelected;
+    private boolean needsFlush;
+    private boolean isProgressTracked;
 
     NioConnection(
             final NioNode node,
             final SocketChannel socket,
             final ConnectionChannel channel,
-            final Address remote,
+            final Address remoteAddress,
             final ConnectionHandler handler,
             final @Nullable NioListener listener) {
-        super(node.stack.transport(), remote, node.stack.driving(), node.stack.maxMessageBytes());
+        super(node.stack.transport(), remoteAddress, node.stack.threadingMode(), node.stack.maxMessageBytes());
         final NioStack stack = node.stack;
         this.node = node;
         this.socket = socket;
         this.channel = channel;
         this.listener = listener;
         this.isConnected = listener != null;
-        this.isOwnDriven = stack.driving() == Driving.OWN;
-        this.flushesCallbacks = isOwnDriven && stack.gathersBytes() > 0;
+        this.usesInternalThread = stack.threadingMode() == ThreadingMode.INTERNAL;
+        this.flushesAfterCallbacks = usesInternalThread && stack.batchBytes() > 0;
         this.deadlineNs = System.nanoTime() + stack.openTimeoutNs();
-        this.life = new Lifecycle(this, handler, node.context.errors(), this::release, listener == null);
+        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, listener == null);
         this.progress = new MessageProgress(stack.messageTimeoutNs());
-        final StreamFraming.Halves halves = stack.framing().halves(this, handler, life, listener != null);
-        this.sender = new NioSender(channel, halves.writer(), life, stack, this::onStalled, this::refuse);
-        this.receiver = new NioReceiver(this, channel, halves.reader(), life, sender, node.shared, progress);
+        final MessageCodec halves = stack.framing().newCodec(this, handler, lifecycle, listener != null);
+        this.sender = new NioSender(channel, halves.writer(), lifecycle, stack, this::onStalled, this::reject);
+        this.receiver = new NioReceiver(this, channel, halves.reader(), lifecycle, sender, node.sharedBuffer, progress);
     }
 
     /** Reserves the fixed state of an accepted connection, or rejects it and returns false. */
@@ -85,20 +83,20 @@ final class NioConnection extends LivingConnection implements Selected {
         try {
             memory.admit(STATE_BYTES + channel.stateBytes(), 2L * BufferLease.UNCOUNTED_BYTES);
             return true;
-        } catch (final MemoryBudget.ExceededException e) {
-            refuse(PeerRefusedException.ofMemory(e));
+        } catch (final MemoryBudgetExceededException e) {
+            reject(PeerRejectedException.memoryBudgetExceeded(e));
             return false;
         }
     }
 
-    void registered(final SelectionKey selectionKey) {
+    void setSelectionKey(final SelectionKey selectionKey) {
         key = selectionKey;
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        if (flushesCallbacks && node.isDrivenByThisThread()) {
-            isFlushDue = true;
+        if (flushesAfterCallbacks && node.isPollingThread()) {
+            needsFlush = true;
         }
         return sender.send(buffer, offset, length);
     }
@@ -115,108 +113,103 @@ final class NioConnection extends LivingConnection implements Selected {
 
     @Override
     public int poll(final int limit) {
-        if (isOwnDriven || !life.isOpen()) {
+        if (usesInternalThread || !lifecycle.isOpen()) {
             return 0;
         }
-        if (node.stack.waiting() == Wait.READ) {
-            return work(limit);
+        if (node.stack.waitStrategy() == NioWaitStrategy.READ) {
+            return doWork(limit);
         }
-        if (receiver.isRetrying() || !(isNamed || hasWork())) {
-            // On RETRY too, so that a node that sleeps does so between two attempts.
+        if (receiver.isRetrying() || !(isSelected || hasBufferedWork())) {
+            // Also on RETRY, so that a blocking node sleeps between attempts.
             node.select();
         }
         if (isQueued) {
-            // Its turn is now; left in the queue it would keep the node from sleeping.
-            node.turns.unqueue(this);
+            // It is served now. If it stayed queued, the node could not block in select.
+            node.readyQueue.remove(this);
         }
-        final int messages = isNamed || hasWork() ? work(limit) : 0;
-        queueAgain();
+        final int messages = isSelected || hasBufferedWork() ? doWork(limit) : 0;
+        requeue();
         return messages;
     }
 
-    /** Whether something can be done that no selector names. */
-    private boolean hasWork() {
-        return receiver.hasUndelivered() || channel.hasInput();
+    /** Returns whether buffered input exists, which the selector does not report. */
+    private boolean hasBufferedWork() {
+        return receiver.hasUndelivered() || channel.hasBufferedInput();
     }
 
     @Override
     public int serve(final int limit) {
-        if (life.isClosed()) {
+        if (lifecycle.isClosed()) {
             return 1;
         }
-        if (!isShakenHands) {
-            return shakeHands();
+        if (!isHandshakeComplete) {
+            return doHandshake();
         }
-        final int messages = work(limit);
-        queueAgain();
-        return messages == 0 && life.isClosed() ? 1 : messages;
+        final int messages = doWork(limit);
+        requeue();
+        return messages == 0 && lifecycle.isClosed() ? 1 : messages;
     }
 
-    /**
-     * Pushes on what could not be written, reads once, and delivers.
-     *
-     * @param limit how many messages to deliver at the most.
-     * @return how many were consumed.
-     */
-    int work(final int limit) {
-        isNamed = false;
+    /** Retries a stalled write, reads once and delivers up to {@code limit} messages. Returns the number consumed. */
+    int doWork(final int limit) {
+        isSelected = false;
         if (sender.isStalled()) {
-            sender.pushOn();
+            sender.tryWritePending();
         }
-        final int messages = receiver.work(limit);
-        if (sender.isDue()) {
-            sender.writeDue();
+        final int messages = receiver.doWork(limit);
+        if (sender.hasPendingWrite()) {
+            sender.writePending();
         }
         return messages;
     }
 
-    /** Lets the framing look at the clock. */
+    /** Runs the framing's timers. */
     void tick(final long nowNs) {
         sender.tick(nowNs);
-        if (sender.isDue()) {
-            sender.writeDue();
+        if (sender.hasPendingWrite()) {
+            sender.writePending();
         }
     }
 
-    private int shakeHands() {
-        isNamed = false;
+    private int doHandshake() {
+        isSelected = false;
         try {
-            if (!isConnected && !finishConnecting()) {
-                return life.isClosed() ? 1 : 0;
+            if (!isConnected && !finishConnect()) {
+                return lifecycle.isClosed() ? 1 : 0;
             }
             if (!channel.handshake()) {
                 setInterest(SelectionKey.OP_WRITE, channel.wantsWrite());
-                if (channel.hasInput()) {
-                    node.turns.queue(this, false);
+                if (channel.hasBufferedInput()) {
+                    node.readyQueue.add(this, false);
                 }
                 return 0;
             }
-        } catch (final PeerRefusedException e) {
-            refuse(e);
+        } catch (final PeerRejectedException e) {
+            reject(e);
             return 1;
         } catch (final IOException e) {
-            life.close(isConnected ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
+            lifecycle.close(isConnected ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             return 1;
         } catch (final OutOfMemoryError e) {
-            failForMemory(e);
+            onOutOfMemory(e);
             return 1;
         }
-        isShakenHands = true;
+        isHandshakeComplete = true;
         setInterest(SelectionKey.OP_WRITE, false);
-        sender.writeDue();
-        if (receiver.awaitsIntroduction() || open()) {
-            // Its first bytes may have come already, and the channel may hold them.
-            node.turns.queue(this, false);
+        sender.writePending();
+        if (receiver.awaitsPreface() || open()) {
+            // The channel may already have buffered the first bytes.
+            node.readyQueue.add(this, false);
         }
         return 1;
     }
 
-    private boolean finishConnecting() throws IOException {
+    private boolean finishConnect() throws IOException {
         if (!socket.finishConnect()) {
             return false;
         }
-        if (node.stack.family().metNobody(socket)) {
-            life.close(CloseReason.UNREACHABLE);
+        if (node.stack.family().isSelfConnected(socket)) {
+            lifecycle.close(CloseReason.UNREACHABLE);
             return false;
         }
         isConnected = true;
@@ -225,130 +218,121 @@ final class NioConnection extends LivingConnection implements Selected {
         return true;
     }
 
-    /**
-     * Opens it: from now on messages flow.
-     *
-     * @return true if it is open.
-     */
+    /** Opens the connection and returns whether it is open afterwards. */
     boolean open() {
-        node.opened(this);
-        life.open();
-        flushCallbacks();
-        return life.isOpen();
+        node.onOpened(this);
+        lifecycle.open();
+        flushCallbackSends();
+        return lifecycle.isOpen();
     }
 
-    /** Nobody else knows when the callbacks of a node with a thread of its own are done. */
-    void flushCallbacks() {
-        if (isFlushDue) {
-            isFlushDue = false;
+    /**
+     * Flushes batched sends made by callbacks. With an internal thread, the user cannot know when the callbacks are
+     * done.
+     */
+    void flushCallbackSends() {
+        if (needsFlush) {
+            needsFlush = false;
             sender.flush();
         }
     }
 
-    /** Closes it because the peer does not speak this protocol or is not to be trusted, and says so once. By any thread. */
-    void refuse(final PeerRefusedException refusal) {
-        if (!life.isClosed() && isRefused.compareAndSet(false, true)) {
+    /** Closes the connection to an invalid or untrusted peer, and reports the error once. Thread-safe. */
+    void reject(final PeerRejectedException cause) {
+        if (!lifecycle.isClosed() && isRejected.compareAndSet(false, true)) {
             node.context
                     .errors()
                     .onError(new TransportException(
-                            listener == null ? NextStep.FAIL_RUN : NextStep.GO_ON,
-                            node.stack.transport() + " refused " + peerName() + ": " + refusal.getMessage(),
-                            refusal));
-            life.close(CloseReason.PROTOCOL_ERROR);
+                            listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
+                            node.stack.transport() + " refused " + peerName() + ": " + cause.getMessage(),
+                            cause));
+            lifecycle.close(CloseReason.PROTOCOL_ERROR);
         }
     }
 
-    /** Closes it because there is no memory for what its peer sends, and says so. */
-    void failForMemory(final OutOfMemoryError e) {
-        life.fail(SocketErrors.noMemory(node.stack.transport(), peerName(), e));
+    /** Closes the connection and reports that its input could not be buffered. */
+    void onOutOfMemory(final OutOfMemoryError e) {
+        lifecycle.fail(SocketErrors.outOfMemory(node.stack.transport(), peerName(), e));
     }
 
     private String peerName() {
         if (listener == null) {
             return remoteAddress().text();
         }
-        final Address place = listener.address();
-        // Peers without an address of their own go by where they came in.
-        return (remoteAddress().equals(place) ? "a peer" : remoteAddress().text()) + " at " + place.text();
+        final Address listenAddress = listener.address();
+        // A peer without its own address is identified by the listener's.
+        return (remoteAddress().equals(listenAddress)
+                        ? "a peer"
+                        : remoteAddress().text()) + " at " + listenAddress.text();
     }
 
-    /**
-     * Ends a connection that takes too long to open.
-     *
-     * @param nowNs the time.
-     * @return true if it is not opening any more.
-     */
-    boolean expire(final long nowNs) {
-        if (life.state() != ConnectionState.CONNECTING) {
+    /** Closes the connection if it has not opened by its deadline. Returns true if it is no longer connecting. */
+    boolean checkOpenTimeout(final long nowNs) {
+        if (lifecycle.state() != ConnectionState.CONNECTING) {
             return true;
         }
         if (nowNs - deadlineNs < 0) {
             return false;
         }
         if (!isConnected) {
-            life.close(CloseReason.UNREACHABLE);
-        } else if (!isShakenHands) {
-            refuse(PeerRefusedException.ofSilence(false, node.stack.openTimeoutNs()));
+            lifecycle.close(CloseReason.UNREACHABLE);
+        } else if (!isHandshakeComplete) {
+            reject(PeerRejectedException.openTimeout(false, node.stack.openTimeoutNs()));
         } else if (listener == null) {
-            life.close(CloseReason.UNREACHABLE);
+            lifecycle.close(CloseReason.UNREACHABLE);
         } else {
-            refuse(PeerRefusedException.ofSilence(true, node.stack.openTimeoutNs()));
+            reject(PeerRejectedException.openTimeout(true, node.stack.openTimeoutNs()));
         }
         return true;
     }
 
-    /** A message of its peer is not complete: the node looks whether it goes on, if the peer came to us. */
-    void watchProgress() {
-        if (!isWatched && listener != null) {
-            isWatched = true;
-            node.unfinished.add(this);
+    /** Registers an inbound connection with a partial message for the message timeout check. */
+    void trackPartialMessage() {
+        if (!isProgressTracked && listener != null) {
+            isProgressTracked = true;
+            node.partialMessages.add(this);
         }
     }
 
-    /**
-     * Ends a peer that does not go on with a message.
-     *
-     * @param nowNs the time.
-     * @return true if there is nothing to watch any more.
-     */
-    boolean expireMessage(final long nowNs) {
-        if (life.isOpen() && progress.isStuck(nowNs)) {
-            refuse(PeerRefusedException.ofUnfinishedMessage(node.stack.messageTimeoutNs()));
+    /** Rejects a peer whose partial message has stalled. Returns true if the connection no longer needs tracking. */
+    boolean checkMessageTimeout(final long nowNs) {
+        if (lifecycle.isOpen() && progress.isTimedOut(nowNs)) {
+            reject(PeerRejectedException.messageTimeout(node.stack.messageTimeoutNs()));
         }
-        isWatched = life.isOpen() && progress.isUnfinished();
-        return !isWatched;
+        isProgressTracked = lifecycle.isOpen() && progress.hasPartialMessage();
+        return !isProgressTracked;
     }
 
     boolean isConnecting() {
-        return listener == null && life.state() == ConnectionState.CONNECTING;
+        return listener == null && lifecycle.state() == ConnectionState.CONNECTING;
     }
 
-    /** Waits for another turn if messages wait, and lets the selector look for more only if none has to be offered again. */
-    private void queueAgain() {
-        if (receiver.isReadingOff() != isReadingOff) {
-            isReadingOff = receiver.isReadingOff();
-            setInterest(SelectionKey.OP_READ, !isReadingOff);
+    /** Requeues the connection if it has buffered input, and clears OP_READ while reading is suspended. */
+    private void requeue() {
+        if (receiver.isReadSuspended() != isReadSuspended) {
+            isReadSuspended = receiver.isReadSuspended();
+            setInterest(SelectionKey.OP_READ, !isReadSuspended);
         }
-        if (hasWork() && life.isOpen()) {
-            node.turns.queue(this, receiver.isRetrying());
+        if (hasBufferedWork() && lifecycle.isOpen()) {
+            node.readyQueue.add(this, receiver.isRetrying());
         }
     }
 
     private void onStalled(final boolean isStalled) {
         setInterest(SelectionKey.OP_WRITE, isStalled);
-        if (isStalled && isOwnDriven) {
+        if (isStalled && usesInternalThread) {
             node.wakeup();
         }
     }
 
-    private void setInterest(final int operation, final boolean isOn) {
-        Selected.setInterest(key, operation, isOn);
+    private void setInterest(final int operation, final boolean isEnabled) {
+        Selectable.setInterest(key, operation, isEnabled);
     }
 
     private void release() {
         memory.close();
-        if (listener != null && life.closeReason() == CloseReason.PROTOCOL_ERROR) {
-            // Before the peer can see its end, so that whoever sees it finds it counted.
+        if (listener != null && lifecycle.closeReason() == CloseReason.PROTOCOL_ERROR) {
+            // Count before closing, so the count is visible by the time the peer sees the close.
             listener.onRejected();
         }
         try {
@@ -359,28 +343,28 @@ final class NioConnection extends LivingConnection implements Selected {
         }
         receiver.close();
         sender.close();
-        node.unfinished.onClosed();
-        node.forget(this);
+        node.partialMessages.onClosed();
+        node.remove(this);
     }
 
     @Override
-    public boolean enqueue() {
+    public boolean markQueued() {
         final boolean wasQueued = isQueued;
         isQueued = true;
         return !wasQueued;
     }
 
     @Override
-    public void dequeued() {
+    public void clearQueued() {
         isQueued = false;
     }
 
-    void named() {
-        isNamed = true;
+    void markSelected() {
+        isSelected = true;
     }
 
     @Override
-    protected Lifecycle life() {
-        return life;
+    protected ConnectionLifecycle lifecycle() {
+        return lifecycle;
     }
 }

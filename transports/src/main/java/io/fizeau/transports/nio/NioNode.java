@@ -2,19 +2,14 @@ package io.fizeau.transports.nio;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.loop.OwnDriving;
-import io.fizeau.transports.nio.NioListener.AcceptPauses;
-import io.fizeau.transports.nio.NioStack.Wait;
-import io.fizeau.transports.nio.Opening.Unfinished;
-import io.fizeau.transports.nio.ReadyQueue.Selected;
-import io.fizeau.transports.nio.SocketFamily.BoundSocket;
+import io.fizeau.transports.loop.EventLoopNode;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
 import java.net.SocketAddress;
@@ -31,43 +26,43 @@ import org.agrona.concurrent.NoOpIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One selector, one receive buffer, one thread for all connections. {@link #close()} and what ends a connection or a listener may
- * come from any thread; the rest belongs to the driving one.
+ * A node with one selector, one receive buffer and one polling thread for all connections. {@link #close()} and the
+ * closing of connections and listeners are thread-safe; everything else is confined to the polling thread.
  *
- * <p>A transport of this family makes a {@link NioStack} of its parts and opens its node by {@link NioStack#open}.
+ * <p>Transports create it through {@link NioStack#open}.
  */
 final class NioNode implements Node {
-    private static final int SHARED_BYTES = 256 << 10;
+    private static final int SHARED_BUFFER_BYTES = 256 << 10;
     private static final long SELECT_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(250);
-    private static final long SLEEP_MS = 100;
-    private static final long OPENING_SLEEP_MS = 10;
-    private static final long RETRY_SLEEP_MS = 1;
+    private static final long SELECT_TIMEOUT_MS = 100;
+    private static final long CONNECTING_SELECT_TIMEOUT_MS = 10;
+    private static final long RETRY_SELECT_TIMEOUT_MS = 1;
     private static final int BUSY_POLLS_MASK = 15;
 
     final NioStack stack;
     final NodeContext context;
     private final Selector selector;
-    private final long tickNs;
-    private final long sleepMs;
-    final ReceiveBuffer shared = ReceiveBuffer.direct(SHARED_BYTES);
+    private final long tickIntervalNs;
+    private final long selectTimeoutMs;
+    final ReceiveBuffer sharedBuffer = ReceiveBuffer.direct(SHARED_BUFFER_BYTES);
     private final Consumer<SelectionKey> onSelected = this::onSelected;
-    final ReadyQueue turns = new ReadyQueue();
-    private final ConnectionRegistry roster;
-    private final Opening opening = new Opening();
-    final Unfinished unfinished;
-    final AcceptPauses acceptPauses = new AcceptPauses();
+    final ReadyQueue readyQueue = new ReadyQueue();
+    private final ConnectionRegistry registry;
+    private final PendingConnections pendingConnections = new PendingConnections();
+    final PartialMessageTracker partialMessages;
+    final AcceptBackoff acceptBackoff = new AcceptBackoff();
 
     /**
-     * Other threads that need the selector for a moment. Its lock is not fair: without this count, a driving thread that selects
-     * again and again can keep them out for minutes.
+     * The number of other threads waiting for the selector. Its lock is unfair, so without this count a polling thread
+     * that selects in a loop can starve them for minutes.
      */
-    private final AtomicInteger waitingForSelector = new AtomicInteger();
+    private final AtomicInteger selectorWaiterCount = new AtomicInteger();
 
-    private @Nullable Thread drivingThread; // by that thread, and of use to it only
-    private boolean isPolling; // as above
-    private boolean isFreeDue; // as above
-    private int lastWork;
-    private int polls;
+    private @Nullable Thread pollingThread; // only meaningful to the polling thread
+    private boolean isPolling; // polling thread only
+    private boolean hasCancelledKeys; // polling thread only
+    private int lastWorkCount;
+    private int pollCount;
     private long lastSelectNs;
     private long lastTickNs;
 
@@ -75,52 +70,58 @@ final class NioNode implements Node {
         this.stack = stack;
         this.context = context;
         this.selector = selector;
-        this.unfinished = new Unfinished(stack.messageTimeoutNs());
-        this.tickNs = stack.framing().tickNs();
-        this.sleepMs = tickNs > 0 ? Math.max(1, Math.min(SLEEP_MS, TimeUnit.NANOSECONDS.toMillis(tickNs))) : SLEEP_MS;
-        this.roster = new ConnectionRegistry(stack.waiting() == Wait.READ ? Wait.DIRECT_READS : 0, context.name());
+        this.partialMessages = new PartialMessageTracker(stack.messageTimeoutNs());
+        this.tickIntervalNs = stack.framing().tickIntervalNs();
+        this.selectTimeoutMs = tickIntervalNs > 0
+                ? Math.max(1, Math.min(SELECT_TIMEOUT_MS, TimeUnit.NANOSECONDS.toMillis(tickIntervalNs)))
+                : SELECT_TIMEOUT_MS;
+        this.registry = new ConnectionRegistry(
+                stack.waitStrategy() == NioWaitStrategy.READ ? NioWaitStrategy.MAX_DIRECT_READ_CONNECTIONS : 0,
+                context.name());
         this.lastSelectNs = System.nanoTime() - SELECT_INTERVAL_NS;
         this.lastTickNs = lastSelectNs;
     }
 
     /**
-     * Opens a node, and starts its thread if it drives itself.
+     * Opens a node, and starts its event loop if it uses an internal thread. The caller must close it.
      *
-     * @param stack what it is made of.
-     * @param idle how its own thread waits when there is nothing to do, unless it sleeps in the selector.
-     * @param context its name, where its thread comes from and where its errors go.
-     * @return the node, which the caller closes.
-     * @throws TransportException if the system has no selector left.
+     * @param idleStrategy the event loop's idle strategy, unless it blocks in the selector.
+     * @throws TransportException if no selector can be opened.
      */
-    static Node open(final NioStack stack, final IdleStrategy idle, final NodeContext context) {
+    static Node open(final NioStack stack, final IdleStrategy idleStrategy, final NodeContext context) {
         final NioNode node;
         try {
             node = new NioNode(stack, context, Selector.open());
         } catch (final IOException e) {
-            throw SocketErrors.failed("open a selector", e);
+            throw SocketErrors.operationFailed("open a selector", e);
         }
-        if (stack.driving() == Driving.CALLER) {
+        if (stack.threadingMode() == ThreadingMode.CALLER) {
             return node;
         }
-        // A node that sleeps in its selector needs no idling on top.
-        return OwnDriving.start(
-                node, node::wakeup, stack.waiting() == Wait.SELECT ? NoOpIdleStrategy.INSTANCE : idle, context);
+        // A node that blocks in select needs no idle strategy.
+        return EventLoopNode.start(
+                node,
+                node::wakeup,
+                stack.waitStrategy() == NioWaitStrategy.SELECT ? NoOpIdleStrategy.INSTANCE : idleStrategy,
+                context);
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        roster.requireOpen();
-        final BoundSocket bound = stack.family().bind(address);
-        final NioListener listener = new NioListener(this, bound, handler);
+        registry.requireOpen();
+        final BoundSocket boundSocket = stack.family().bind(address);
+        final NioListener listener = new NioListener(this, boundSocket, handler);
         try {
-            bound.channel().configureBlocking(false);
-            roster.add(
+            boundSocket.channel().configureBlocking(false);
+            registry.add(
                     listener,
-                    () -> listener.registered(bound.channel().register(selector, SelectionKey.OP_ACCEPT, listener)));
+                    () -> listener.setSelectionKey(
+                            boundSocket.channel().register(selector, SelectionKey.OP_ACCEPT, listener)));
             return listener;
         } catch (final IOException e) {
             listener.closeChannel();
-            throw SocketErrors.failed("listen at " + bound.address().text(), e);
+            throw SocketErrors.operationFailed(
+                    "listen at " + boundSocket.address().text(), e);
         } catch (final TransportException e) {
             listener.closeChannel();
             throw e;
@@ -137,78 +138,83 @@ final class NioNode implements Node {
             connection = register(socket, SelectionKey.OP_CONNECT, address, handler, null);
         } catch (final IOException e) {
             closeQuietly(socket);
-            throw SocketErrors.failed("open a socket to " + address.text(), e);
+            throw SocketErrors.operationFailed("open a socket to " + address.text(), e);
         } catch (final TransportException e) {
             closeQuietly(socket);
             throw e;
         }
-        opening.add(connection);
+        pendingConnections.add(connection);
         try {
             if (socket.connect(socketAddress)) {
-                turns.queue(connection, false);
+                readyQueue.add(connection, false);
             }
         } catch (final IOException e) {
-            // Refused at once. The channel is closed now, and the connection finds out in its turn, not inside this
-            // call.
-            turns.queue(connection, false);
+            // Failed immediately. The channel is closed, and the next poll reports that rather than this call.
+            readyQueue.add(connection, false);
         }
         return connection;
     }
 
     @Override
     public int poll(final int limit) {
-        if (roster.isClosed()) {
+        if (registry.isClosed()) {
             return 0;
         }
-        if (drivingThread == null) {
-            drivingThread = Thread.currentThread();
+        if (pollingThread == null) {
+            pollingThread = Thread.currentThread();
         }
         isPolling = true;
-        final int work = serve(limit);
+        final int workCount = serve(limit);
         isPolling = false;
-        if (isFreeDue) {
-            isFreeDue = false;
-            freeCancelled();
+        if (hasCancelledKeys) {
+            hasCancelledKeys = false;
+            purgeCancelledKeys();
         }
-        polls = (polls + 1) & Integer.MAX_VALUE;
-        lastWork = work;
-        return work;
+        pollCount = (pollCount + 1) & Integer.MAX_VALUE;
+        lastWorkCount = workCount;
+        return workCount;
     }
 
     private int serve(final int limit) {
-        final NioConnection[] few = roster.direct();
-        int work = 0;
-        if (few.length == 0 || isSelectDue()) {
+        final NioConnection[] directReads = registry.directReadConnections();
+        int workCount = 0;
+        if (directReads.length == 0 || isSelectDue()) {
             select();
-            work = turns.serve(limit);
+            workCount = readyQueue.serve(limit);
         }
-        for (int i = 0; i < few.length && work < limit; i++) {
-            // Starting with another one each time: none is starved by a small limit.
-            work += few[few.length == 1 ? 0 : (polls + i) % few.length].work(limit - work);
+        for (int i = 0; i < directReads.length && workCount < limit; i++) {
+            // Rotate the starting point so that a small limit starves no connection.
+            workCount += directReads[directReads.length == 1 ? 0 : (pollCount + i) % directReads.length].doWork(
+                    limit - workCount);
         }
-        return work;
+        return workCount;
     }
 
-    /** The clock is read when there is time for it: after a poll that found nothing, and after a number of others. */
+    /** Returns whether to select. Under load it reads the clock only every few polls. */
     private boolean isSelectDue() {
-        if (opening.hasConnecting()) {
+        if (pendingConnections.hasConnecting()) {
             return true;
         }
-        if (lastWork > 0 && (polls & BUSY_POLLS_MASK) != 0) {
+        if (lastWorkCount > 0 && (pollCount & BUSY_POLLS_MASK) != 0) {
             return false;
         }
         return System.nanoTime() - lastSelectNs >= SELECT_INTERVAL_NS;
     }
 
-    /** Asks the selector what there is to do, and queues it. Sleeps if the node is one that does, and nothing is queued. */
+    /**
+     * Selects and queues the ready channels, then runs the timers. Blocks if the wait strategy does and nothing is
+     * queued.
+     */
     void select() {
-        while (waitingForSelector.get() > 0) {
+        while (selectorWaiterCount.get() > 0) {
             LockSupport.parkNanos(1_000);
         }
         try {
-            if (stack.waiting() == Wait.SELECT && !turns.hasReady()) {
-                final long mostMs = opening.isEmpty() ? sleepMs : Math.min(sleepMs, OPENING_SLEEP_MS);
-                selector.select(onSelected, turns.hasRetries() ? RETRY_SLEEP_MS : mostMs);
+            if (stack.waitStrategy() == NioWaitStrategy.SELECT && !readyQueue.hasReady()) {
+                final long timeoutMs = pendingConnections.isEmpty()
+                        ? selectTimeoutMs
+                        : Math.min(selectTimeoutMs, CONNECTING_SELECT_TIMEOUT_MS);
+                selector.select(onSelected, readyQueue.hasRetries() ? RETRY_SELECT_TIMEOUT_MS : timeoutMs);
             } else {
                 selector.selectNow(onSelected);
             }
@@ -219,45 +225,45 @@ final class NioNode implements Node {
         }
         final long nowNs = System.nanoTime();
         lastSelectNs = nowNs;
-        opening.expire(nowNs);
-        unfinished.expire(nowNs);
-        if (tickNs > 0 && nowNs - lastTickNs >= tickNs) {
+        pendingConnections.expire(nowNs);
+        partialMessages.expire(nowNs);
+        if (tickIntervalNs > 0 && nowNs - lastTickNs >= tickIntervalNs) {
             lastTickNs = nowNs;
-            roster.open().forEach(connection -> connection.tick(nowNs));
+            registry.openConnections().forEach(connection -> connection.tick(nowNs));
         }
-        acceptPauses.end(nowNs);
+        acceptBackoff.resumeExpired(nowNs);
     }
 
     private void onSelected(final SelectionKey key) {
-        final Selected selected = (Selected) key.attachment();
+        final Selectable selected = (Selectable) key.attachment();
         if (selected instanceof NioConnection connection) {
-            connection.named();
+            connection.markSelected();
         }
-        turns.queue(selected, false);
+        readyQueue.add(selected, false);
     }
 
-    void accepted(final SocketChannel socket, final NioListener listener) {
+    void onAccepted(final SocketChannel socket, final NioListener listener) {
         try {
-            final Address peer = stack.family().peerOf(socket, listener.address());
+            final Address peer = stack.family().remoteAddressOf(socket, listener.address());
             stack.family().configure(socket);
             final NioConnection connection = register(socket, SelectionKey.OP_READ, peer, listener.handler(), listener);
             if (!connection.admit()) {
                 return;
             }
-            opening.add(connection);
+            pendingConnections.add(connection);
             // Its first bytes may have come already.
-            turns.queue(connection, false);
+            readyQueue.add(connection, false);
         } catch (final IOException e) {
-            // As a rule the peer has gone again.
+            // Usually the peer has already disconnected.
             closeQuietly(socket);
             SocketErrors.report(
-                    context, "take a connection at " + listener.address().text(), e);
+                    context, "accept a connection at " + listener.address().text(), e);
         } catch (final TransportException e) {
             closeQuietly(socket); // the node was closed by another thread
         } catch (final OutOfMemoryError e) {
             closeQuietly(socket);
             context.errors()
-                    .onError(SocketErrors.noMemory(
+                    .onError(SocketErrors.outOfMemory(
                             stack.transport(), "a peer at " + listener.address().text(), e));
         }
     }
@@ -270,44 +276,50 @@ final class NioNode implements Node {
             final @Nullable NioListener listener)
             throws IOException {
         socket.configureBlocking(false);
-        final ConnectionChannel channel = stack.channels().channel(socket, remote, listener != null);
+        final ConnectionChannel channel = stack.channelFactory().channel(socket, remote, listener != null);
         final NioConnection connection = new NioConnection(this, socket, channel, remote, handler, listener);
-        roster.add(connection, () -> connection.registered(socket.register(selector, operation, connection)));
+        registry.add(connection, () -> connection.setSelectionKey(socket.register(selector, operation, connection)));
         return connection;
     }
 
-    /** Reads a connection directly from now on, as long as there are few. By the driving thread. */
-    void opened(final NioConnection connection) {
-        opening.opened(connection);
-        // What waits in those that are not read directly any more is served by the queue from now on.
-        roster.opened(connection).forEach(each -> turns.queue(each, false));
+    /** Records that a connection has opened. Called by the polling thread. */
+    void onOpened(final NioConnection connection) {
+        pendingConnections.onOpened(connection);
+        // Connections that are no longer read directly may have buffered input, so queue them.
+        registry.onOpened(connection).forEach(other -> readyQueue.add(other, false));
     }
 
-    void forget(final NioConnection connection) {
-        roster.remove(connection);
-        free();
+    void remove(final NioConnection connection) {
+        registry.remove(connection);
+        scheduleKeyPurge();
     }
 
-    void forget(final NioListener listener) {
-        roster.remove(listener);
-        free();
+    void remove(final NioListener listener) {
+        registry.remove(listener);
+        scheduleKeyPurge();
     }
 
-    /** At the end of a poll for all that it closes: with thousands of connections, a select for each would take seconds. */
-    private void free() {
-        if (Thread.currentThread() == drivingThread && isPolling) {
-            isFreeDue = true;
+    /**
+     * Purges cancelled keys, deferred to the end of the current poll: one select per close would take seconds with
+     * thousands of connections.
+     */
+    private void scheduleKeyPurge() {
+        if (Thread.currentThread() == pollingThread && isPolling) {
+            hasCancelledKeys = true;
         } else {
-            freeCancelled();
+            purgeCancelledKeys();
         }
     }
 
-    /** Until its key leaves the selector, a closed socket keeps its descriptor, and a listener its port. */
-    private void freeCancelled() {
-        if (roster.isClosed()) {
+    /**
+     * Runs a select to deregister cancelled keys. Until then, a closed socket keeps its file descriptor and a listener
+     * its port.
+     */
+    private void purgeCancelledKeys() {
+        if (registry.isClosed()) {
             return;
         }
-        waitingForSelector.incrementAndGet();
+        selectorWaiterCount.incrementAndGet();
         try {
             wakeup();
             selector.selectNow(ignored -> {});
@@ -316,23 +328,23 @@ final class NioNode implements Node {
         } catch (final ClosedSelectorException e) {
             return; // closed by another thread, which frees everything
         } finally {
-            waitingForSelector.decrementAndGet();
+            selectorWaiterCount.decrementAndGet();
         }
     }
 
     void wakeup() {
-        if (stack.waiting() == Wait.SELECT) {
+        if (stack.waitStrategy() == NioWaitStrategy.SELECT) {
             selector.wakeup();
         }
     }
 
     @Override
     public void close() {
-        if (!roster.close()) {
+        if (!registry.close()) {
             return;
         }
-        roster.listeners().forEach(NioListener::closeChannel);
-        roster.connections().forEach(NioConnection::close);
+        registry.listeners().forEach(NioListener::closeChannel);
+        registry.connections().forEach(NioConnection::close);
         try {
             selector.close();
         } catch (final IOException e) {
@@ -340,9 +352,9 @@ final class NioNode implements Node {
         }
     }
 
-    /** Whether a node with a thread of its own is called by it, from a callback. */
-    boolean isDrivenByThisThread() {
-        return Thread.currentThread() == drivingThread;
+    /** Returns whether the current thread is the polling thread, as it is in a callback. */
+    boolean isPollingThread() {
+        return Thread.currentThread() == pollingThread;
     }
 
     private void closeQuietly(final @Nullable SocketChannel socket) {

@@ -1,226 +1,226 @@
 package io.fizeau.transports.nio;
 
-import io.fizeau.core.memory.MemoryBudget;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.transport.CloseReason;
+import io.fizeau.transports.framing.MessageReader;
+import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.framing.StreamFraming.MessageReader;
-import io.fizeau.transports.framing.StreamFraming.MessageReader.Outcome;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 import io.fizeau.transports.socket.MessageProgress;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
 
 /**
- * The receiving half of a connection: reads into the node's buffer, keeps only what is left over, and delivers in place. By the
- * driving thread.
+ * The receiving half of a connection. It reads into the node's shared buffer, delivers in place, and copies only
+ * leftover bytes to a private buffer. Confined to the polling thread.
  */
 final class NioReceiver {
-    /** A part of a message up to this long is copied in front of the next read; a longer one is completed where it is. */
-    private static final int COPIED_BYTES = 1024;
+    /**
+     * A partial message up to this length is copied in front of the next read. A longer one is completed in the private
+     * buffer.
+     */
+    private static final int MAX_COPY_BYTES = 1024;
 
     private final NioConnection connection;
     private final ConnectionChannel channel;
     private final MessageReader reader;
-    private final Lifecycle life;
+    private final ConnectionLifecycle lifecycle;
     private final NioSender sender;
-    private final ReceiveBuffer shared;
-    private final ReceiveBuffer own = ReceiveBuffer.direct(0).budgeted();
+    private final ReceiveBuffer sharedBuffer;
+    private final ReceiveBuffer privateBuffer = ReceiveBuffer.direct(0).budgeted();
     private final MessageProgress progress;
     private boolean hasUndelivered;
     private boolean isRetrying;
-    private boolean hasEnded;
+    private boolean isEndOfStream;
 
     NioReceiver(
             final NioConnection connection,
             final ConnectionChannel channel,
             final MessageReader reader,
-            final Lifecycle life,
+            final ConnectionLifecycle lifecycle,
             final NioSender sender,
-            final ReceiveBuffer shared,
+            final ReceiveBuffer sharedBuffer,
             final MessageProgress progress) {
         this.connection = connection;
         this.channel = channel;
         this.reader = reader;
-        this.life = life;
+        this.lifecycle = lifecycle;
         this.sender = sender;
-        this.shared = shared;
+        this.sharedBuffer = sharedBuffer;
         this.progress = progress;
     }
 
-    /** Gives back the memory of a connection that has ended. By any thread. */
+    /** Releases the buffer of a closed connection. Thread-safe. */
     void close() {
-        own.close();
+        privateBuffer.close();
     }
 
-    boolean awaitsIntroduction() {
-        return reader.awaitsIntroduction();
+    boolean awaitsPreface() {
+        return reader.awaitsPreface();
     }
 
-    /** Whether messages wait here that could be delivered without a read, or offered again. */
+    /** Returns whether buffered messages can be delivered without a read. */
     boolean hasUndelivered() {
         return hasUndelivered;
     }
 
-    /** Whether nothing is to be read now: a message has to be offered again first, or the peer says no more. */
-    boolean isReadingOff() {
-        return isRetrying || hasEnded;
+    /** Returns whether reading is suspended, because of a pending redelivery or end of stream. */
+    boolean isReadSuspended() {
+        return isRetrying || isEndOfStream;
     }
 
-    /** Whether the first of them was offered and has to be offered again. */
+    /** Returns whether the handler asked for redelivery of the first buffered message. */
     boolean isRetrying() {
         return isRetrying;
     }
 
     /**
-     * Delivers what waits, or else reads once and delivers that.
-     *
-     * @param limit how many messages to deliver at the most.
-     * @return how many were consumed.
+     * Delivers buffered messages, or else reads once and delivers. Returns the number consumed, at most {@code limit}.
      */
-    int work(final int limit) {
+    int doWork(final int limit) {
         try {
             return deliverOrReceive(limit);
         } catch (final OutOfMemoryError e) {
-            // For what came: that must not end the loop, and with it all the others.
-            connection.failForMemory(e);
+            // Fail only this connection, not the event loop.
+            connection.onOutOfMemory(e);
             return 0;
-        } catch (final MemoryBudget.ExceededException e) {
-            connection.refuse(PeerRefusedException.ofMemory(e));
+        } catch (final MemoryBudgetExceededException e) {
+            connection.reject(PeerRejectedException.memoryBudgetExceeded(e));
             return 0;
         }
     }
 
     private int deliverOrReceive(final int limit) {
         if (hasUndelivered) {
-            final int messages = deliver(own, limit);
+            final int messages = deliver(privateBuffer, limit);
             if (messages > 0 || hasUndelivered) {
                 return messages;
             }
         }
-        if (hasEnded) {
-            closeOnceAnswered();
+        if (isEndOfStream) {
+            closeWhenFlushed();
         }
-        return hasEnded || life.isClosed() ? 0 : receive(limit);
+        return isEndOfStream || lifecycle.isClosed() ? 0 : receive(limit);
     }
 
     private int receive(final int limit) {
-        final int left = own.available();
-        final ReceiveBuffer in = bufferFor(left);
-        final int count;
+        final int remainingBytes = privateBuffer.available();
+        final ReceiveBuffer in = bufferFor(remainingBytes);
+        final int bytesRead;
         try {
-            count = channel.read(in.room());
-        } catch (final PeerRefusedException e) {
-            connection.refuse(e);
+            bytesRead = channel.read(in.writableBuffer());
+        } catch (final PeerRejectedException e) {
+            connection.reject(e);
             return 0;
         } catch (final IOException e) {
-            life.close(CloseReason.PEER_LOST);
+            lifecycle.close(CloseReason.PEER_LOST);
             return 0;
         }
-        if (count <= 0) {
-            if (count < 0) {
+        if (bytesRead <= 0) {
+            if (bytesRead < 0) {
                 onEndOfStream();
             }
             return 0;
         }
-        in.filled(count);
-        if (in == shared && left > 0) {
-            in.fillFront(own);
+        in.advanceWriterIndex(bytesRead);
+        if (in == sharedBuffer && remainingBytes > 0) {
+            in.prependFrom(privateBuffer);
         }
-        if (reader.awaitsIntroduction() && !introduced(in)) {
+        if (reader.awaitsPreface() && !readPreface(in)) {
             return 0;
         }
         return deliver(in, limit);
     }
 
-    private ReceiveBuffer bufferFor(final int left) {
-        if (left > 0) {
-            final int wanted = reader.wantedBytes(own);
-            if (left > COPIED_BYTES || (wanted > shared.capacity() && wanted <= own.capacity())) {
-                own.makeRoomTowards(Math.max(1, wanted - left));
-                return own;
+    private ReceiveBuffer bufferFor(final int remainingBytes) {
+        if (remainingBytes > 0) {
+            final int requiredBytes = reader.requiredBytes(privateBuffer);
+            if (remainingBytes > MAX_COPY_BYTES
+                    || (requiredBytes > sharedBuffer.capacity() && requiredBytes <= privateBuffer.capacity())) {
+                privateBuffer.growTowards(Math.max(1, requiredBytes - remainingBytes));
+                return privateBuffer;
             }
         }
-        shared.clearBehind(left);
-        return shared;
+        sharedBuffer.clearWithHeadroom(remainingBytes);
+        return sharedBuffer;
     }
 
     private int deliver(final ReceiveBuffer in, final int limit) {
         hasUndelivered = false;
         isRetrying = false;
-        if (!life.enter()) {
+        if (!lifecycle.beginDelivery()) {
             return 0;
         }
         int messages = 0;
         try {
             messages = reader.deliver(in, limit);
         } catch (final Throwable t) {
-            life.fail(t);
+            lifecycle.fail(t);
         }
-        life.leave();
-        if (life.isOpen()) {
-            connection.flushCallbacks();
+        lifecycle.endDelivery();
+        if (lifecycle.isOpen()) {
+            connection.flushCallbackSends();
             afterDelivery(in, messages);
         }
         return messages;
     }
 
     private void afterDelivery(final ReceiveBuffer in, final int messages) {
-        final Outcome outcome = reader.outcome();
-        if (outcome == Outcome.GARBAGE) {
-            connection.refuse(PeerRefusedException.ofMessage(connection.maxMessageBytes()));
+        final ReadResult outcome = reader.lastResult();
+        if (outcome == ReadResult.MALFORMED) {
+            connection.reject(PeerRejectedException.invalidMessage(connection.maxMessageBytes()));
             return;
         }
-        if (outcome == Outcome.RETRY) {
+        if (outcome == ReadResult.RETRY) {
             if (sender.isBroken()) {
-                // Nothing can be answered any more, and as long as this message waits nobody reads the end of the
-                // stream.
-                life.close(CloseReason.PEER_LOST);
+                // The response can never be sent, and end of stream is not read while this message is pending.
+                lifecycle.close(CloseReason.PEER_LOST);
                 return;
             }
             isRetrying = true;
         }
-        final int left = in.available();
-        hasUndelivered = isRetrying || (outcome == Outcome.LIMIT && left > 0);
-        if (left > 0 && in == shared) {
-            // The next connection will use the shared one.
-            own.take(shared);
+        final int remainingBytes = in.available();
+        hasUndelivered = isRetrying || (outcome == ReadResult.LIMIT_REACHED && remainingBytes > 0);
+        if (remainingBytes > 0 && in == sharedBuffer) {
+            // The next connection will overwrite the shared buffer.
+            privateBuffer.appendFrom(sharedBuffer);
         }
-        own.rest();
-        progress.note(messages > 0, outcome == Outcome.INCOMPLETE ? left : 0);
-        if (left > 0) {
-            connection.watchProgress();
+        privateBuffer.shrinkIfEmpty();
+        progress.update(messages > 0, outcome == ReadResult.INCOMPLETE ? remainingBytes : 0);
+        if (remainingBytes > 0) {
+            connection.trackPartialMessage();
         }
     }
 
-    private boolean introduced(final ReceiveBuffer in) {
-        switch (reader.introduce(in)) {
+    private boolean readPreface(final ReceiveBuffer in) {
+        switch (reader.readPreface(in)) {
             case VALID -> {
                 return connection.open();
             }
             case INCOMPLETE -> {
-                if (in == shared) {
-                    own.take(in);
+                if (in == sharedBuffer) {
+                    privateBuffer.appendFrom(in);
                 }
             }
-            case WRONG -> connection.refuse(PeerRefusedException.ofIntroduction(connection.maxMessageBytes()));
+            case INVALID -> connection.reject(PeerRejectedException.invalidPreface(connection.maxMessageBytes()));
         }
         return false;
     }
 
     private void onEndOfStream() {
-        if (reader.answersAfterTheEnd() && own.available() == 0) {
-            hasEnded = true;
-            sender.writeDue();
-            closeOnceAnswered();
+        if (reader.supportsHalfClose() && privateBuffer.available() == 0) {
+            isEndOfStream = true;
+            sender.writePending();
+            closeWhenFlushed();
             return;
         }
-        final boolean isWhole = own.available() == 0 && !sender.wasReset();
-        life.close(isWhole ? CloseReason.PEER_CLOSED : CloseReason.PEER_LOST);
+        final boolean isOrderly = privateBuffer.available() == 0 && !sender.wasReset();
+        lifecycle.close(isOrderly ? CloseReason.PEER_CLOSED : CloseReason.PEER_LOST);
     }
 
-    private void closeOnceAnswered() {
+    private void closeWhenFlushed() {
         if (sender.isEmpty()) {
-            life.close(sender.wasReset() ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
+            lifecycle.close(sender.wasReset() ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
         }
     }
 }

@@ -1,75 +1,75 @@
 package io.fizeau.transports.nio;
 
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.framing.StreamFraming.MessageWriter;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.framing.MessageWriter;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 import io.fizeau.transports.loop.StreamSender;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * The sending half of a connection. What the socket does not take stays here, and nothing more is taken until it is out, unless
- * it was gathered.
+ * The sending half of a connection. Bytes that the socket does not accept are buffered, and further sends are
+ * back-pressured until they are written, unless sends are batched.
  */
 final class NioSender extends StreamSender {
-    /** Hears when something could not be written, and when it is out. */
-    interface StallListener {
+    /** A callback for when a write becomes partial, and when its remainder has been written. */
+    interface WriteStallListener {
         void onStalled(boolean isStalled);
     }
 
     private final ConnectionChannel channel;
-    private final Lifecycle life;
-    private final StallListener stallListener;
-    private final Consumer<PeerRefusedException> refusals;
-    private final MessageWriter out;
+    private final ConnectionLifecycle lifecycle;
+    private final WriteStallListener stallListener;
+    private final Consumer<PeerRejectedException> rejectionHandler;
+    private final MessageWriter writer;
     private final int maxMessageBytes;
-    private final boolean isGathering;
+    private final boolean isBatching;
 
-    private volatile boolean isStalled; // under the lock
-    private boolean isEnding; // under the lock: nothing more is taken
-    private boolean isOutputShut; // under the lock
+    private volatile boolean isStalled; // writes guarded by lock
+    private boolean isShuttingDown; // guarded by lock; rejects further sends
+    private boolean isOutputShutdown; // guarded by lock
 
     NioSender(
             final ConnectionChannel channel,
-            final MessageWriter out,
-            final Lifecycle life,
+            final MessageWriter writer,
+            final ConnectionLifecycle lifecycle,
             final NioStack stack,
-            final StallListener stallListener,
-            final Consumer<PeerRefusedException> refusals) {
-        super(stack.driving() == Driving.OWN);
+            final WriteStallListener stallListener,
+            final Consumer<PeerRejectedException> rejectionHandler) {
+        super(stack.threadingMode() == ThreadingMode.INTERNAL);
         this.channel = channel;
-        this.out = out;
-        this.life = life;
+        this.writer = writer;
+        this.lifecycle = lifecycle;
         this.stallListener = stallListener;
-        this.refusals = refusals;
+        this.rejectionHandler = rejectionHandler;
         this.maxMessageBytes = stack.maxMessageBytes();
-        this.isGathering = stack.gathersBytes() > 0;
+        this.isBatching = stack.batchBytes() > 0;
     }
 
-    /** Whether a write left something over, which has to be pushed on. */
+    /** Returns whether a partial write has left bytes to retry. */
     boolean isStalled() {
         return isStalled;
     }
 
-    /** Whether nothing waits to be written. By the driving thread. */
+    /** Returns whether all output has been written. Called by the polling thread. */
     boolean isEmpty() {
         lock();
         try {
-            return out.isEmpty() && !isStalled;
+            return writer.isEmpty() && !isStalled;
         } finally {
             unlock();
         }
     }
 
     /**
-     * Writes what nobody will flush: what the framing has to say first, or of itself, and what the channel keeps. By the driving
-     * thread.
+     * Writes output that no user flush covers: the framing's preface and control frames, and the channel's buffered
+     * output. Called by the polling thread.
      */
-    void writeDue() {
+    void writePending() {
         lock();
         try {
             write();
@@ -78,88 +78,92 @@ final class NioSender extends StreamSender {
         }
     }
 
-    /** Whether there is something to be written that nobody will flush. */
-    boolean isDue() {
-        return out.isDue() || (channel.wantsWrite() && !isStalled);
+    /** Returns whether there is output for {@link #writePending()}. */
+    boolean hasPendingWrite() {
+        return writer.needsWrite() || (channel.wantsWrite() && !isStalled);
     }
 
-    /** Lets the framing look at the clock. By the driving thread. */
+    /** Runs the framing's timers. Called by the polling thread. */
     void tick(final long nowNs) {
         lock();
         try {
-            out.tick(nowNs);
+            writer.tick(nowNs);
         } finally {
             unlock();
         }
     }
 
     @Override
-    protected SendStatus offer(final DirectBuffer buffer, final int offset, final int length) {
-        if (!life.isOpen() || isEnding) {
-            return life.notOpen();
+    protected SendStatus doSend(final DirectBuffer buffer, final int offset, final int length) {
+        if (!lifecycle.isOpen() || isShuttingDown) {
+            return lifecycle.notOpenStatus();
         }
         if (length > maxMessageBytes) {
             return SendStatus.TOO_LONG;
         }
-        if (isGathering) {
-            return out.append(buffer, offset, length) ? SendStatus.ACCEPTED : makeRoomAndAppend(buffer, offset, length);
+        if (isBatching) {
+            return writer.append(buffer, offset, length)
+                    ? SendStatus.ACCEPTED
+                    : ensureCapacityAndAppend(buffer, offset, length);
         }
-        if ((isStalled || !out.isEmpty()) && !write()) {
+        if ((isStalled || !writer.isEmpty()) && !write()) {
             return SendStatus.BACK_PRESSURED;
         }
         if (isBroken()) {
             return SendStatus.CLOSED;
         }
-        if (!out.append(buffer, offset, length)) {
-            if (!out.grow(length)) {
-                return SendStatus.BACK_PRESSURED; // no memory now; others may give some back
+        if (!writer.append(buffer, offset, length)) {
+            if (!writer.grow(length)) {
+                return SendStatus.BACK_PRESSURED; // the memory budget is exhausted for now
             }
-            out.append(buffer, offset, length);
+            writer.append(buffer, offset, length);
         }
         write();
         return SendStatus.ACCEPTED;
     }
 
-    private SendStatus makeRoomAndAppend(final DirectBuffer buffer, final int offset, final int length) {
-        if (!out.grow(length)) {
+    private SendStatus ensureCapacityAndAppend(final DirectBuffer buffer, final int offset, final int length) {
+        if (!writer.grow(length)) {
             write();
         }
         if (isBroken()) {
             return SendStatus.CLOSED;
         }
-        return out.grow(length) && out.append(buffer, offset, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        return writer.grow(length) && writer.append(buffer, offset, length)
+                ? SendStatus.ACCEPTED
+                : SendStatus.BACK_PRESSURED;
     }
 
     @Override
-    protected SendStatus writeOut() {
-        if (!life.isOpen()) {
-            return life.notOpen();
+    protected SendStatus doFlush() {
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
-        if ((isStalled || !out.isEmpty()) && !write()) {
+        if ((isStalled || !writer.isEmpty()) && !write()) {
             return SendStatus.BACK_PRESSURED;
         }
         return isBroken() ? SendStatus.CLOSED : SendStatus.ACCEPTED;
     }
 
     /**
-     * Nothing but the end of the peer's own stream shows that it has read all: a close before that could make the system throw away what
-     * it has not sent yet, because something came that nobody will read.
+     * Half-closes, and completes only at the peer's end of stream, which shows that it has read everything. Closing
+     * earlier with unread input would make the kernel reset the connection and discard unsent data.
      */
     @Override
-    protected SendStatus endOutput() {
-        if (isEnding && life.closeReason() == CloseReason.PEER_CLOSED && !isBroken()) {
+    protected SendStatus doShutdownOutput() {
+        if (isShuttingDown && lifecycle.closeReason() == CloseReason.PEER_CLOSED && !isBroken()) {
             return SendStatus.ACCEPTED;
         }
-        final SendStatus status = writeOut();
-        isEnding |= status != SendStatus.NOT_CONNECTED;
+        final SendStatus status = doFlush();
+        isShuttingDown |= status != SendStatus.NOT_CONNECTED;
         if (status != SendStatus.ACCEPTED) {
             return status;
         }
-        if (out.hasAnswers()) {
-            return out.isAnswered() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        if (writer.hasAcknowledgements()) {
+            return writer.isAcknowledged() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
         }
-        if (!isOutputShut) {
-            isOutputShut = true;
+        if (!isOutputShutdown) {
+            isOutputShutdown = true;
             try {
                 channel.shutdownOutput();
             } catch (final IOException e) {
@@ -171,49 +175,49 @@ final class NioSender extends StreamSender {
     }
 
     @Override
-    protected void push() {
+    protected void doWritePending() {
         write();
     }
 
-    /** Writes once; true if nothing is left to be written. */
+    /** Writes once and returns whether all output has been written. */
     private boolean write() {
         if (isBroken()) {
-            out.clear();
+            writer.clear();
             return true;
         }
-        if (out.unwrittenBytes() == 0 && !channel.wantsWrite()) {
-            return out.isEmpty();
+        if (writer.unwrittenBytes() == 0 && !channel.wantsWrite()) {
+            return writer.isEmpty();
         }
-        final boolean isOut;
+        final boolean isFullyWritten;
         try {
-            isOut = out.written(channel.write(out.unwritten())) && !channel.wantsWrite();
-        } catch (final PeerRefusedException e) {
+            isFullyWritten = writer.onWritten(channel.write(writer.unwritten())) && !channel.wantsWrite();
+        } catch (final PeerRejectedException e) {
             onBroken(e);
-            refusals.accept(e);
+            rejectionHandler.accept(e);
             return true;
         } catch (final IOException e) {
             onBroken(e);
             return true;
         }
-        if (isOut == isStalled) {
-            isStalled = !isOut;
-            stallListener.onStalled(!isOut);
+        if (isFullyWritten == isStalled) {
+            isStalled = !isFullyWritten;
+            stallListener.onStalled(!isFullyWritten);
         }
-        return isOut && out.isEmpty();
+        return isFullyWritten && writer.isEmpty();
     }
 
-    /** The driving thread will find the end of the stream, after what the peer sent before it. */
+    /** Handles a failed write. The polling thread will read end of stream after the peer's remaining data. */
     private void onBroken(final IOException e) {
-        breakOff(e);
+        onWriteFailure(e);
         if (isStalled) {
             isStalled = false;
             stallListener.onStalled(false);
         }
-        out.clear();
+        writer.clear();
     }
 
-    /** Gives back the memory of a connection that has ended. By any thread. */
+    /** Releases the buffer of a closed connection. Thread-safe. */
     void close() {
-        out.close();
+        writer.close();
     }
 }

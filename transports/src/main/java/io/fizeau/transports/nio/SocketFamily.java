@@ -2,85 +2,66 @@ package io.fizeau.transports.nio;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.channels.Channel;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * A kind of stream sockets: how they are opened, bound and named. One is made for each node, and holds its socket options.
+ * A family of stream sockets: how they are opened, bound and addressed. Each node has its own instance, which holds the
+ * socket options.
  *
- * @implSpec Stateless or immutable. The node owns every channel it is given, and closes it.
+ * @implSpec Implementations are stateless or immutable. The node owns and closes every channel returned.
  */
 public interface SocketFamily {
     /**
-     * Turns an address into a socket's. May block while a name is looked up.
+     * Resolves an address. May block on a name lookup.
      *
-     * @param address where a peer listens.
-     * @return the socket address.
-     * @throws TransportException if it is of a form that this family does not use, or unknown here; the message says which.
+     * @throws TransportException if the address has the wrong form for this family or cannot be resolved.
      */
     SocketAddress resolve(Address address);
 
     /**
-     * Opens a socket, binds it and starts to listen.
+     * Opens a listening socket.
      *
-     * @param address where.
-     * @return the socket and where it is.
-     * @throws TransportException if the address is of the wrong form, taken, or not ours; nothing is left then. The message says
-     *     which, and what to do.
+     * @throws TransportException if the address has the wrong form, is in use or is not local. No resources are leaked.
      */
     BoundSocket bind(Address address);
 
     /**
-     * Opens a socket to connect from, with the options set that must be set before it connects.
+     * Opens an unconnected client socket, with the options that must be set before connecting.
      *
-     * @return a new channel, not connected.
-     * @throws IOException if there is none to be had; nothing is left open then.
+     * @throws IOException on failure. No resources are leaked.
      */
     SocketChannel open() throws IOException;
 
     /**
-     * Sets the options of a socket that was accepted.
+     * Sets the options of an accepted socket.
      *
-     * @param accepted the channel.
-     * @throws IOException if it refuses, as it may when the peer has gone again.
+     * @throws IOException on failure, for example if the peer has disconnected.
      */
     void configure(SocketChannel accepted) throws IOException;
 
     /**
-     * Names the peer of a socket that was accepted.
+     * Returns the peer address of an accepted socket, as far as it is known.
      *
-     * @param accepted the channel.
-     * @param listening where it was accepted.
-     * @return the peer, as far as can be told.
-     * @throws IOException if it has gone again.
+     * @throws IOException if the peer has disconnected.
      */
-    Address peerOf(SocketChannel accepted, Address listening) throws IOException;
+    Address remoteAddressOf(SocketChannel accepted, Address listenAddress) throws IOException;
 
     /**
-     * Whether a socket that says it is connected is not connected to anybody else. Asked once, when a connect ends.
+     * Returns whether a socket is connected to itself, which means that no server is listening. Called once, when a
+     * connect completes.
      *
-     * @param connected the channel.
-     * @return true if nobody listens there.
-     * @throws IOException if it has closed again.
+     * @throws IOException if the socket is closed.
      */
-    boolean metNobody(SocketChannel connected) throws IOException;
+    boolean isSelfConnected(SocketChannel connected) throws IOException;
 
-    /**
-     * Sets up a new channel, and closes it if that fails.
-     *
-     * @param channel the channel.
-     * @param step sets it up.
-     * @param <C> its type.
-     * @return the channel.
-     * @throws IOException if that fails.
-     */
-    static <C extends Channel> C setUp(final C channel, final SetUp<C> step) throws IOException {
+    /** Initializes a new channel and returns it, or closes it on failure. */
+    static <C extends Channel> C initialize(final C channel, final SocketInitializer<C> initializer)
+            throws IOException {
         try {
-            step.on(channel);
+            initializer.initialize(channel);
             return channel;
         } catch (final IOException | RuntimeException e) {
             channel.close();
@@ -89,44 +70,13 @@ public interface SocketFamily {
     }
 
     /**
-     * A step that may fail.
+     * An initialization step for a new channel.
      *
-     * @param <C> the type of the channel.
+     * @param <C> the channel type.
      */
     @FunctionalInterface
-    interface SetUp<C extends Channel> {
-        /** Sets up a channel. */
-        void on(C channel) throws IOException;
-    }
-
-    /**
-     * A socket that listens.
-     *
-     * @param channel the socket, bound; closed with this.
-     * @param address where it is, with the port that was taken.
-     * @param leftovers what closing the channel leaves behind, such as a file; closed once, after that, by any thread.
-     */
-    record BoundSocket(ServerSocketChannel channel, Address address, Closeable leftovers) implements Closeable {
-        /**
-         * A socket that leaves nothing behind.
-         *
-         * @param channel the socket, bound; closed with this.
-         * @param address where it is, with the port that was taken.
-         */
-        public BoundSocket(final ServerSocketChannel channel, final Address address) {
-            this(channel, address, BoundSocket::leaveNothing);
-        }
-
-        /** Closes the socket, and takes away what it leaves behind even if it does not close as it should. */
-        @Override
-        public void close() throws IOException {
-            try {
-                channel.close();
-            } finally {
-                leftovers.close();
-            }
-        }
-
-        private static void leaveNothing() {}
+    interface SocketInitializer<C extends Channel> {
+        /** Initializes the channel. */
+        void initialize(C channel) throws IOException;
     }
 }

@@ -1,7 +1,7 @@
 /**
- * The family of stream transports over {@code SocketChannel} and {@code Selector}, over three seams: which sockets
- * ({@link io.fizeau.transports.nio.SocketFamily}), what lies between a socket and its bytes
- * ({@link io.fizeau.transports.nio.ConnectionChannel.ChannelFactory}), and how messages are laid on the bytes
+ * Stream transports over {@code SocketChannel} and {@code Selector}. The extension points are the socket family
+ * ({@link io.fizeau.transports.nio.SocketFamily}), the plain or TLS channel ({@link
+ * io.fizeau.transports.nio.ChannelFactory}) and the message framing
  * ({@link io.fizeau.transports.framing.StreamFraming}).
  */
 @NullMarked

@@ -15,124 +15,104 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Memory that a process offers to others of its user, written down in a small file: a listener's bell, or a connection that waits to be
- * accepted. The file is read with a system call, checked, and never mapped. Immutable and thread-safe.
+ * A small file that advertises shared memory to other processes of the same user: a listener's doorbell page or a
+ * pending connection. The file is read and validated, never mapped. Immutable and thread-safe.
  *
- * @param kind what is offered.
- * @param maxMessageBytes the longest message.
- * @param maker who offers it.
- * @param descriptor its number there.
+ * @param kind the kind of memory.
+ * @param maxMessageBytes the max message length.
+ * @param owner the process that owns the memory.
+ * @param descriptor the memory's file descriptor in that process.
  */
-record RendezvousFile(Kind kind, int maxMessageBytes, ProcessIdentity maker, int descriptor) {
-    /** Changes with anything that both ends must agree on. */
+record RendezvousFile(RendezvousFileKind kind, int maxMessageBytes, ProcessIdentity owner, int descriptor) {
+    /** Must change with any incompatible change of the layout or protocol. */
     private static final long VERSION = 1;
 
-    private static final int VERSION_AT = 8;
-    private static final int MAX_MESSAGE_AT = 16;
-    private static final int DESCRIPTOR_AT = 20;
-    private static final int MAKER_AT = 24;
-    private static final int BYTES = MAKER_AT + ProcessIdentity.BYTES;
+    private static final int VERSION_OFFSET = 8;
+    private static final int MAX_MESSAGE_OFFSET = 16;
+    private static final int DESCRIPTOR_OFFSET = 20;
+    private static final int OWNER_OFFSET = 24;
+    private static final int FILE_BYTES = OWNER_OFFSET + ProcessIdentity.BYTES;
 
-    private static final Set<PosixFilePermission> OWNERS = EnumSet.of(
+    private static final Set<PosixFilePermission> OWNER_PERMISSIONS = EnumSet.of(
             PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
-    /** What is offered. */
-    enum Kind {
-        /** A listener's page. */
-        LISTENER(0x4c5f4d48_535f5a46L),
-        /** A connection's words and rings. */
-        CONNECTION(0x435f4d48_535f5a46L);
-
-        private final long magic;
-
-        Kind(final long magic) {
-            this.magic = magic;
-        }
-    }
-
-    /**
-     * Writes it down.
-     *
-     * @param path a name that nothing has.
-     * @throws IOException if that fails.
-     */
+    /** Writes this record to a file that must not exist yet. */
     void write(final Path path) throws IOException {
-        final ByteBuffer out = ByteBuffer.allocate(BYTES);
+        final ByteBuffer out = ByteBuffer.allocate(FILE_BYTES);
         out.order(ByteOrder.nativeOrder())
                 .putLong(0, kind.magic)
-                .putLong(VERSION_AT, VERSION)
-                .putInt(MAX_MESSAGE_AT, maxMessageBytes)
-                .putInt(DESCRIPTOR_AT, descriptor);
-        maker.write(out, MAKER_AT);
+                .putLong(VERSION_OFFSET, VERSION)
+                .putInt(MAX_MESSAGE_OFFSET, maxMessageBytes)
+                .putInt(DESCRIPTOR_OFFSET, descriptor);
+        owner.write(out, OWNER_OFFSET);
         Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        // Never makes one itself: by now the folder may be another listener's.
+        // No CREATE option: the directory may belong to another listener by now.
         Files.write(path, out.array(), StandardOpenOption.WRITE);
     }
 
     /**
-     * Reads and checks one.
+     * Reads and validates a file.
      *
-     * @param path a file.
-     * @param kind what it has to be.
-     * @return what it says.
-     * @throws IOException if it is no such file of this user; the message says what is wrong with it.
+     * @param kind the expected kind.
+     * @throws IOException if the file is invalid or not owned by this user.
      */
-    static RendezvousFile read(final Path path, final Kind kind) throws IOException {
-        requireOwn(path, false);
+    static RendezvousFile read(final Path path, final RendezvousFileKind kind) throws IOException {
+        requireOwnedByUser(path, false);
         final ByteBuffer in;
         try (InputStream file = Files.newInputStream(path, LinkOption.NOFOLLOW_LINKS)) {
-            in = ByteBuffer.wrap(file.readNBytes(BYTES + 1)).order(ByteOrder.nativeOrder());
+            in = ByteBuffer.wrap(file.readNBytes(FILE_BYTES + 1)).order(ByteOrder.nativeOrder());
         }
-        if (in.capacity() != BYTES || in.getLong(0) != kind.magic) {
-            throw new IOException("it is no file of this transport");
+        if (in.capacity() != FILE_BYTES || in.getLong(0) != kind.magic) {
+            throw new IOException("it is not an shm rendezvous file");
         }
-        if (in.getLong(VERSION_AT) != VERSION) {
-            throw new IOException("its version is " + in.getLong(VERSION_AT) + ", and " + VERSION
-                    + " is needed: run the same build at both ends");
+        if (in.getLong(VERSION_OFFSET) != VERSION) {
+            throw new IOException("its version is " + in.getLong(VERSION_OFFSET) + ", but " + VERSION
+                    + " is required: run the same build on client and server");
         }
-        final int maxMessageBytes = in.getInt(MAX_MESSAGE_AT);
-        if (maxMessageBytes < ShmTransport.LEAST_MESSAGE_BYTES
-                || maxMessageBytes > ShmTransport.LONGEST_MESSAGE_BYTES) {
+        final int maxMessageBytes = in.getInt(MAX_MESSAGE_OFFSET);
+        if (maxMessageBytes < ShmTransport.MIN_MESSAGE_LIMIT_BYTES
+                || maxMessageBytes > ShmTransport.MAX_MESSAGE_LIMIT_BYTES) {
             throw new IOException("its maxMessage is " + maxMessageBytes);
         }
-        return new RendezvousFile(kind, maxMessageBytes, ProcessIdentity.read(in, MAKER_AT), in.getInt(DESCRIPTOR_AT));
+        return new RendezvousFile(
+                kind, maxMessageBytes, ProcessIdentity.read(in, OWNER_OFFSET), in.getInt(DESCRIPTOR_OFFSET));
     }
 
     /**
-     * Opens what is offered.
+     * Opens the advertised memory.
      *
-     * @return the memory.
-     * @throws IOException as {@link SealedMemory#open} does.
+     * @throws IOException see {@link SealedMemory#open}.
      */
-    SealedMemory memory() throws IOException {
+    SealedMemory openMemory() throws IOException {
         return SealedMemory.open(
-                maker.pid(),
+                owner.pid(),
                 descriptor,
-                kind == Kind.LISTENER ? Layout.PAGE_BYTES : Layout.connectionBytes(maxMessageBytes));
+                kind == RendezvousFileKind.LISTENER
+                        ? ShmLayout.PAGE_BYTES
+                        : ShmLayout.connectionBytes(maxMessageBytes));
     }
 
     /**
-     * Checks whose a file or folder is, before it is opened. Symbolic links are not followed.
+     * Checks the type, owner and permissions of a path before it is opened. Does not follow symbolic links.
      *
-     * @param path the file or folder.
-     * @param isFolder which of the two it has to be: opening a pipe would wait.
-     * @return what tells it from another one that has its name later.
-     * @throws IOException if it is another user's, or others have a right to it, or it is something else; the message says so.
+     * @param isDirectory whether to expect a directory or a regular file. Opening a FIFO would block.
+     * @return the file key, which distinguishes it from a later file of the same name.
+     * @throws IOException if the type is wrong, another user owns it, or others have access.
      */
-    static Object requireOwn(final Path path, final boolean isFolder) throws IOException {
-        final PosixFileAttributes found =
+    static Object requireOwnedByUser(final Path path, final boolean isDirectory) throws IOException {
+        final PosixFileAttributes attributes =
                 Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-        if (isFolder ? !found.isDirectory() : !found.isRegularFile()) {
-            throw new IOException(isFolder ? "it is no folder of a listener" : "it is no file");
+        if (isDirectory ? !attributes.isDirectory() : !attributes.isRegularFile()) {
+            throw new IOException(isDirectory ? "it is not a listener directory" : "it is not a regular file");
         }
-        final Object owner = Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
-        final Object self = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
-        if (!owner.equals(self)) {
-            throw new IOException("it belongs to user " + owner + ", and this process runs as user " + self);
+        final Object ownerUid = Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+        final Object currentUid = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+        if (!ownerUid.equals(currentUid)) {
+            throw new IOException("it belongs to user " + ownerUid + ", and this process runs as user " + currentUid);
         }
-        if (!OWNERS.containsAll(found.permissions())) {
-            throw new IOException("others than its owner have a right to it");
+        if (!OWNER_PERMISSIONS.containsAll(attributes.permissions())) {
+            throw new IOException("it is accessible to group or others");
         }
-        return found.fileKey();
+        return attributes.fileKey();
     }
 }

@@ -12,11 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Shared memory that nobody can make shorter. An access to a page that a mapped file has lost is a fault, and a JVM does not survive it
- * in order (decision 0015); so what is mapped here is a file without a name, all of it allocated, which the kernel lets nobody cut.
- * Another process of this user opens it by this process and the number of its descriptor.
+ * A fully allocated memfd that is sealed against resizing. Accessing a truncated mapping raises SIGBUS, from which the
+ * JVM cannot recover cleanly (decision 0015). Other processes of the same user open it through {@code /proc/<pid>/fd}.
  *
- * <p>Used by one thread at a time, except that {@link #close()} may be called by any.
+ * <p>Not thread-safe, except for {@link #close()}.
  */
 final class SealedMemory implements AutoCloseable {
     private static final int MFD_CLOEXEC = 1;
@@ -31,40 +30,38 @@ final class SealedMemory implements AutoCloseable {
     private static final int EINTR = 4;
     private static final int CLOSED = -1;
 
-    private final long bytes;
-    private int descriptor; // under this memory's monitor
+    private final long sizeBytes;
+    private int descriptor; // guarded by this
 
-    private SealedMemory(final int descriptor, final long bytes) {
+    private SealedMemory(final int descriptor, final long sizeBytes) {
         this.descriptor = descriptor;
-        this.bytes = bytes;
+        this.sizeBytes = sizeBytes;
     }
 
     /**
-     * Makes some, filled with zeros.
+     * Creates zero-filled, sealed memory.
      *
-     * @param bytes how much.
-     * @return the memory, sealed.
-     * @throws IOException if there is no room for it, or no descriptor.
+     * @throws IOException if memory or file descriptors are exhausted.
      */
-    static SealedMemory create(final long bytes) throws IOException {
+    static SealedMemory create(final long sizeBytes) throws IOException {
         int descriptor = CLOSED;
         try {
-            descriptor = MemoryCalls.memfd_create("fizeau-shm", MFD_CLOEXEC | MFD_ALLOW_SEALING);
-            allocate(descriptor, bytes);
-            MemoryCalls.fcntl(descriptor, F_ADD_SEALS, F_SEAL_SEAL | F_SEAL_SHRINK | F_SEAL_GROW);
-            return new SealedMemory(descriptor, bytes);
+            descriptor = MemfdCalls.memfd_create("fizeau-shm", MFD_CLOEXEC | MFD_ALLOW_SEALING);
+            allocate(descriptor, sizeBytes);
+            MemfdCalls.fcntl(descriptor, F_ADD_SEALS, F_SEAL_SEAL | F_SEAL_SHRINK | F_SEAL_GROW);
+            return new SealedMemory(descriptor, sizeBytes);
         } catch (final LastErrorException e) {
             if (descriptor != CLOSED) {
-                MemoryCalls.close(descriptor);
+                MemfdCalls.close(descriptor);
             }
-            throw new IOException("shared memory of " + bytes + " bytes cannot be had: " + e.getMessage(), e);
+            throw new IOException("cannot allocate " + sizeBytes + " bytes of shared memory: " + e.getMessage(), e);
         }
     }
 
-    private static void allocate(final int descriptor, final long bytes) throws LastErrorException {
+    private static void allocate(final int descriptor, final long sizeBytes) throws LastErrorException {
         while (true) {
             try {
-                MemoryCalls.fallocate(descriptor, 0, 0, bytes);
+                MemfdCalls.fallocate(descriptor, 0, 0, sizeBytes);
                 return;
             } catch (final LastErrorException e) {
                 if (e.getErrorCode() != EINTR) {
@@ -75,27 +72,25 @@ final class SealedMemory implements AutoCloseable {
     }
 
     /**
-     * Opens another process's.
+     * Opens the memory of another process.
      *
-     * @param pid the process.
-     * @param number its descriptor.
-     * @param bytes how much there has to be.
-     * @return the memory, sealed.
-     * @throws NoSuchFileException if the process has closed it, or is dead.
-     * @throws IOException if it is not sealed, or not as much; the message says so.
+     * @param remoteDescriptor the file descriptor in that process.
+     * @param sizeBytes the expected size.
+     * @throws NoSuchFileException if the process has closed the descriptor or is dead.
+     * @throws IOException if the memory is not sealed or has another size.
      */
-    static SealedMemory open(final long pid, final int number, final long bytes) throws IOException {
-        final Path path = Path.of("/proc", Long.toString(pid), "fd", Integer.toString(number));
+    static SealedMemory open(final long pid, final int remoteDescriptor, final long sizeBytes) throws IOException {
+        final Path path = Path.of("/proc", Long.toString(pid), "fd", Integer.toString(remoteDescriptor));
         final int descriptor;
         try {
-            descriptor = MemoryCalls.open(path.toString(), O_RDWR | O_CLOEXEC);
+            descriptor = MemfdCalls.open(path.toString(), O_RDWR | O_CLOEXEC);
         } catch (final LastErrorException e) {
             if (!Files.exists(path)) {
                 throw new NoSuchFileException(path.toString());
             }
             throw new IOException("its memory cannot be opened: " + e.getMessage(), e);
         }
-        final SealedMemory memory = new SealedMemory(descriptor, bytes);
+        final SealedMemory memory = new SealedMemory(descriptor, sizeBytes);
         try {
             memory.requireSealed();
             return memory;
@@ -107,51 +102,40 @@ final class SealedMemory implements AutoCloseable {
 
     private void requireSealed() throws IOException {
         try {
-            if ((MemoryCalls.fcntl(descriptor, F_GET_SEALS, 0) & F_SEAL_SHRINK) == 0) {
-                throw new IOException("its memory is not sealed: it could be cut short");
+            if ((MemfdCalls.fcntl(descriptor, F_GET_SEALS, 0) & F_SEAL_SHRINK) == 0) {
+                throw new IOException("its memory is not sealed against truncation");
             }
         } catch (final LastErrorException e) {
-            throw new IOException("its memory is none that can be sealed", e);
+            throw new IOException("its memory does not support seals", e);
         }
-        try (FileChannel channel = channel()) {
-            if (channel.size() != bytes) {
-                throw new IOException("its memory has " + channel.size() + " bytes instead of " + bytes);
+        try (FileChannel openChannel = openChannel()) {
+            if (openChannel.size() != sizeBytes) {
+                throw new IOException("its memory has " + openChannel.size() + " bytes instead of " + sizeBytes);
             }
         }
     }
 
-    /** The number by which another process opens it. */
+    /** Returns the file descriptor through which other processes open the memory. */
     synchronized int descriptor() {
         return descriptor;
     }
 
-    /**
-     * Maps it. The mapping lives on when this is closed.
-     *
-     * @return all of it.
-     * @throws IOException if it cannot be mapped.
-     */
+    /** Maps the whole memory. The mapping stays valid after {@link #close()}. */
     MappedByteBuffer map() throws IOException {
-        try (FileChannel channel = channel()) {
+        try (FileChannel openChannel = openChannel()) {
             // Pre-touched, so that the first lap of a ring takes no page faults.
-            return channel.map(FileChannel.MapMode.READ_WRITE, 0, bytes).load();
+            return openChannel.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes).load();
         }
     }
 
-    /**
-     * Writes to it without mapping it.
-     *
-     * @param from what.
-     * @param at where.
-     * @throws IOException if it cannot be written.
-     */
-    void write(final ByteBuffer from, final int at) throws IOException {
-        try (FileChannel channel = channel()) {
-            channel.write(from, at);
+    /** Writes to the memory without mapping it. */
+    void write(final ByteBuffer source, final int offset) throws IOException {
+        try (FileChannel openChannel = openChannel()) {
+            openChannel.write(source, offset);
         }
     }
 
-    private synchronized FileChannel channel() throws IOException {
+    private synchronized FileChannel openChannel() throws IOException {
         return FileChannel.open(
                 Path.of("/proc/self/fd", Integer.toString(descriptor)),
                 StandardOpenOption.READ,
@@ -161,20 +145,20 @@ final class SealedMemory implements AutoCloseable {
     @Override
     public synchronized void close() {
         if (descriptor != CLOSED) {
-            MemoryCalls.close(descriptor);
+            MemfdCalls.close(descriptor);
             descriptor = CLOSED;
         }
     }
 
-    /** The native calls that sealed memory needs; see memfd_create(2) and fcntl(2). Loading the class fails where there are none. */
-    static final class MemoryCalls {
+    /** JNA bindings; see memfd_create(2) and fcntl(2). Class initialization fails if they are unavailable. */
+    static final class MemfdCalls {
         static {
             Native.register("c");
         }
 
-        private MemoryCalls() {}
+        private MemfdCalls() {}
 
-        @SuppressWarnings("checkstyle:MethodName") // the C library's
+        @SuppressWarnings("checkstyle:MethodName") // the libc name
         static native int memfd_create(String name, int flags) throws LastErrorException;
 
         static native int fallocate(int descriptor, int mode, long offset, long length) throws LastErrorException;

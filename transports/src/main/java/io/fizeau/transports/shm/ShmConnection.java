@@ -2,65 +2,61 @@ package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.memory.MemoryAccount;
-import io.fizeau.core.memory.MemoryBudget;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.loop.PollingNode.PolledConnection;
-import io.fizeau.transports.shm.Layout.Request;
-import io.fizeau.transports.shm.Layout.Use;
-import io.fizeau.transports.shm.Rings.RingReader;
+import io.fizeau.transports.loop.PolledConnection;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a connection's rings. One thread may send while another delivers; they share nothing but the life. */
+/**
+ * One side of a shared memory connection. One thread may send while another receives; they share only the lifecycle.
+ */
 final class ShmConnection extends PolledConnection {
     /** An estimate for the objects of a connection. The connecting process allocates the rings. */
     private static final int STATE_BYTES = 4 << 10;
 
     private final MemoryAccount memory = new MemoryAccount();
     private final ShmNode node;
-    private final Rings rings;
-    private final Use sending;
-    private final Use delivering;
+    private final ShmRings rings;
+    private final MappingGuard sendGuard;
+    private final MappingGuard receiveGuard;
     private final OneToOneRingBuffer outbound;
     private final RingReader inbound;
-    private final @Nullable ProcessWatch peer;
+    private final @Nullable ProcessMonitor peerMonitor;
     private final @Nullable ShmListener listener;
-    private final @Nullable Request request;
+    private final @Nullable ShmConnectRequest request;
     private final long deadlineNs;
-    private volatile boolean isPeerDead; // by the driving thread
+    private volatile boolean isPeerDead; // written by the polling thread
 
     /**
-     * Creates an end.
+     * Creates a connection that takes ownership of the rings.
      *
-     * @param node whose it is.
-     * @param rings belong to it.
-     * @param peer watches the other end's process; null if there is none. The node is told when it is not needed any more.
-     * @param remote the listener's address.
-     * @param handler the user's.
-     * @param listener which has accepted it; null at the connecting end.
-     * @param request what it has asked for; null at the listening end.
+     * @param peerMonitor the monitor of the peer process, released on close, or null if there is no peer.
+     * @param remoteAddress the listener's address.
+     * @param listener the accepting listener, or null on the client.
+     * @param request the connect request, or null on the server.
      */
     ShmConnection(
             final ShmNode node,
-            final Rings rings,
-            final @Nullable ProcessWatch peer,
-            final Address remote,
+            final ShmRings rings,
+            final @Nullable ProcessMonitor peerMonitor,
+            final Address remoteAddress,
             final ConnectionHandler handler,
             final @Nullable ShmListener listener,
-            final @Nullable Request request) {
-        super("shm", remote, node, handler, listener != null);
+            final @Nullable ShmConnectRequest request) {
+        super("shm", remoteAddress, node, handler, listener != null);
         this.node = node;
         this.rings = rings;
-        this.sending = rings.sending;
-        this.delivering = rings.delivering;
+        this.sendGuard = rings.sendGuard;
+        this.receiveGuard = rings.receiveGuard;
         this.outbound = rings.outbound;
         this.inbound = rings.inbound;
-        this.peer = peer;
+        this.peerMonitor = peerMonitor;
         this.listener = listener;
         this.request = request;
         this.deadlineNs = System.nanoTime() + node.connectTimeoutNs();
@@ -69,50 +65,53 @@ final class ShmConnection extends PolledConnection {
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
         if (length > maxMessageBytes()) {
-            return life.isOpen() ? SendStatus.TOO_LONG : life.notOpen();
+            return lifecycle.isOpen() ? SendStatus.TOO_LONG : lifecycle.notOpenStatus();
         }
-        sending.enter();
+        sendGuard.enter();
         try {
-            if (!life.isOpen()) {
-                return life.notOpen();
+            if (!lifecycle.isOpen()) {
+                return lifecycle.notOpenStatus();
             }
-            if (isPeerDead || rings.peerWord() == Rings.GONE) {
-                isRefused = true;
+            if (isPeerDead || rings.peerState() == ShmRings.CLOSED) {
+                isSendRejected = true;
                 return SendStatus.CLOSED;
             }
             return outbound.write(RingReader.MESSAGE_TYPE, buffer, offset, length)
                     ? SendStatus.ACCEPTED
                     : SendStatus.BACK_PRESSURED;
         } finally {
-            sending.leave();
+            sendGuard.exit();
         }
     }
 
-    /** What is in the ring stays there for the peer, also when this process has ended; unless the peer is gone. */
+    /**
+     * Completes immediately, because the peer can drain the ring even after this process exits. Fails if the peer is
+     * gone and the ring is not empty.
+     */
     @Override
     public SendStatus shutdownOutput() {
-        sending.enter();
+        sendGuard.enter();
         try {
-            if (!life.isOpen()) {
-                return life.notOpen();
+            if (!lifecycle.isOpen()) {
+                return lifecycle.notOpenStatus();
             }
-            final boolean isLost = (isPeerDead || rings.peerWord() == Rings.GONE) && outbound.size() > 0;
+            final boolean isLost = (isPeerDead || rings.peerState() == ShmRings.CLOSED) && outbound.size() > 0;
             return isLost ? SendStatus.CLOSED : SendStatus.ACCEPTED;
         } finally {
-            sending.leave();
+            sendGuard.exit();
         }
     }
 
     @Override
     protected int receive(final int limit) {
-        delivering.enter();
+        receiveGuard.enter();
         try {
-            if (!life.isOpen()) {
+            if (!lifecycle.isOpen()) {
                 return 0;
             }
             int messages = deliver(limit);
-            if (messages == 0 && (isPeerDead || rings.peerWord() == Rings.GONE)) {
-                // What it sent before it went is there by now.
+            if (messages == 0 && (isPeerDead || rings.peerState() == ShmRings.CLOSED)) {
+                // Everything that the peer sent before closing is visible now.
                 messages = deliver(limit);
                 if (messages == 0) {
                     onPeerGone(isPeerDead ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
@@ -120,15 +119,15 @@ final class ShmConnection extends PolledConnection {
             }
             return messages;
         } finally {
-            delivering.leave();
+            receiveGuard.exit();
         }
     }
 
     private int deliver(final int limit) {
-        int offset = inbound.next();
-        if (offset < 0 || !life.enter()) {
-            if (offset == RingReader.BROKEN) {
-                reject("what its peer has written is no message");
+        int offset = inbound.peek();
+        if (offset < 0 || !lifecycle.beginDelivery()) {
+            if (offset == RingReader.CORRUPT) {
+                reject("the peer wrote an invalid record");
             }
             return 0;
         }
@@ -142,81 +141,82 @@ final class ShmConnection extends PolledConnection {
                 }
                 inbound.advance();
                 messages++;
-                if (messages == limit || !life.isOpen()) {
+                if (messages == limit || !lifecycle.isOpen()) {
                     break;
                 }
-                offset = inbound.next();
+                offset = inbound.peek();
             }
         } catch (final Throwable t) {
-            life.fail(t);
+            lifecycle.fail(t);
         }
-        inbound.publish();
-        life.leave();
-        if (offset == RingReader.BROKEN) {
-            reject("what its peer has written is no message");
+        inbound.publishHead();
+        lifecycle.endDelivery();
+        if (offset == RingReader.CORRUPT) {
+            reject("the peer wrote an invalid record");
         }
         return messages;
     }
 
-    /** A process is dead, maybe the peer's. By the driving thread. */
-    void onProcessDied(final ProcessWatch process) {
-        if (process == peer) {
+    /** Handles the death of a monitored process, which may be the peer. Called by the polling thread. */
+    void onProcessDied(final ProcessMonitor process) {
+        if (process == peerMonitor) {
             isPeerDead = true;
         }
     }
 
-    private void reject(final String why) {
-        if (life.close(CloseReason.PROTOCOL_ERROR)) {
+    private void reject(final String reason) {
+        if (lifecycle.close(CloseReason.PROTOCOL_ERROR)) {
             if (listener == null) {
-                node.report("closed a connection to " + remoteAddress().text() + ": " + why);
+                node.report("closed a connection to " + remoteAddress().text() + ": " + reason);
             } else {
-                node.reportRefused("a connection", listener.address(), why);
+                node.reportRejected("a connection", listener.address(), reason);
             }
         }
     }
 
-    /** Opens an accepted one, unless another thread has closed it already. By the driving thread. */
+    /** Opens an inbound connection, unless it was closed concurrently. Called by the polling thread. */
     void accept() {
-        delivering.enter();
+        receiveGuard.enter();
         try {
-            if (!life.isClosed()) {
+            if (!lifecycle.isClosed()) {
                 rings.accept();
-                life.open();
+                lifecycle.open();
             }
         } finally {
-            delivering.leave();
+            receiveGuard.exit();
         }
     }
 
     /**
-     * Opens it, or closes it, when the listening end has answered or the time is over. By the driving thread.
+     * Opens or closes the connection once the server has responded or the connect has timed out. Called by the polling
+     * thread.
      *
-     * @return true if it is not opening any more.
+     * @return true if it is no longer connecting.
      */
-    boolean finishOpening() {
-        delivering.enter();
+    boolean finishConnect() {
+        receiveGuard.enter();
         try {
-            if (life.state() != ConnectionState.CONNECTING) {
+            if (lifecycle.state() != ConnectionState.CONNECTING) {
                 return true;
             }
-            final int answer = rings.peerWord();
-            if (answer == Rings.ACCEPTED) {
-                withdraw();
-                life.open();
-            } else if (answer == Rings.GONE || isPeerDead || System.nanoTime() - deadlineNs >= 0) {
-                life.close(CloseReason.UNREACHABLE);
+            final int serverState = rings.peerState();
+            if (serverState == ShmRings.ACCEPTED) {
+                cancelRequest();
+                lifecycle.open();
+            } else if (serverState == ShmRings.CLOSED || isPeerDead || System.nanoTime() - deadlineNs >= 0) {
+                lifecycle.close(CloseReason.UNREACHABLE);
             } else {
                 return false;
             }
             return true;
         } finally {
-            delivering.leave();
+            receiveGuard.exit();
         }
     }
 
-    private void withdraw() {
+    private void cancelRequest() {
         if (request != null) {
-            request.withdraw();
+            request.cancel();
         }
     }
 
@@ -225,9 +225,9 @@ final class ShmConnection extends PolledConnection {
         try {
             memory.admit(STATE_BYTES, 0);
             return true;
-        } catch (final MemoryBudget.ExceededException e) {
-            node.reportRefused("a peer", remoteAddress(), e.getMessage());
-            life.close(CloseReason.PROTOCOL_ERROR);
+        } catch (final MemoryBudgetExceededException e) {
+            node.reportRejected("a peer", remoteAddress(), e.getMessage());
+            lifecycle.close(CloseReason.PROTOCOL_ERROR);
             return false;
         }
     }
@@ -238,12 +238,12 @@ final class ShmConnection extends PolledConnection {
         if (listener != null && closeReason() == CloseReason.PROTOCOL_ERROR) {
             listener.onRejected();
         }
-        withdraw();
-        rings.say(Rings.GONE);
-        if (peer != null) {
-            node.unwatch(peer);
+        cancelRequest();
+        rings.setLocalState(ShmRings.CLOSED);
+        if (peerMonitor != null) {
+            node.releaseMonitor(peerMonitor);
         }
-        node.forget(this);
-        node.unmap(rings::tryFree);
+        node.remove(this);
+        node.unmap(rings::tryUnmap);
     }
 }

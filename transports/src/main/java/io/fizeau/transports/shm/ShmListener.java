@@ -1,7 +1,7 @@
 package io.fizeau.transports.shm;
 
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.transports.loop.PollingNode.PolledListener;
+import io.fizeau.transports.loop.PolledListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -10,67 +10,67 @@ import java.nio.file.Path;
 /** Accepts connections for a node. */
 final class ShmListener extends PolledListener {
     private final ShmNode node;
-    private final ListenerFolder folder;
+    private final ListenerDirectory directory;
 
-    ShmListener(final ShmNode node, final ListenerFolder folder, final ConnectionHandler handler) {
-        super(node, folder.address(), handler);
+    ShmListener(final ShmNode node, final ListenerDirectory directory, final ConnectionHandler handler) {
+        super(node, directory.address(), handler);
         this.node = node;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     @Override
     protected int accept() {
         int count = 0;
         try {
-            if (folder.hasRung()) {
-                for (final Path request : folder.requests()) {
+            if (directory.pollDoorbell()) {
+                for (final Path request : directory.pendingRequests()) {
                     count++;
                     accept(request);
                 }
             }
         } catch (final NoSuchFileException e) {
-            return count; // closed by another thread meanwhile
+            return count; // closed concurrently
         } catch (final IOException e) {
-            node.report("cannot listen at " + address().text() + " any more: " + e);
+            node.report("stopped listening at " + address().text() + ": " + e);
             close();
         }
         return count;
     }
 
     private void accept(final Path request) {
-        ProcessWatch watch = null;
+        ProcessMonitor monitor = null;
         try {
-            final RendezvousFile offer = RendezvousFile.read(request, RendezvousFile.Kind.CONNECTION);
-            if (offer.maxMessageBytes() != node.maxMessageBytes()) {
-                throw new IOException(
-                        "its maxMessage is " + offer.maxMessageBytes() + ", and here it is " + node.maxMessageBytes());
+            final RendezvousFile requestFile = RendezvousFile.read(request, RendezvousFileKind.CONNECTION);
+            if (requestFile.maxMessageBytes() != node.maxMessageBytes()) {
+                throw new IOException("its maxMessage is " + requestFile.maxMessageBytes() + ", but the local one is "
+                        + node.maxMessageBytes());
             }
-            watch = node.watch(offer.maker());
-            final Rings rings;
-            try (SealedMemory memory = offer.memory()) {
-                rings = Rings.map(memory, offer.maxMessageBytes(), true);
+            monitor = node.acquireMonitor(requestFile.owner());
+            final ShmRings rings;
+            try (SealedMemory memory = requestFile.openMemory()) {
+                rings = ShmRings.map(memory, requestFile.maxMessageBytes(), true);
             }
-            node.accepted(this, rings, watch);
+            node.onAccepted(this, rings, monitor);
         } catch (final IOException e) {
-            if (watch != null) {
-                node.unwatch(watch);
+            if (monitor != null) {
+                node.releaseMonitor(monitor);
             }
-            if (!(e instanceof NoSuchFileException)) { // else its maker has given up, or died
+            if (!(e instanceof NoSuchFileException)) { // otherwise the client has given up or died
                 onRejected();
-                node.reportRefused("a peer", address(), e.getMessage());
+                node.reportRejected("a peer", address(), e.getMessage());
             }
         }
         try {
             Files.deleteIfExists(request);
         } catch (final IOException e) {
-            node.reportRefused("a peer", address(), "its request cannot be deleted: " + e);
+            node.reportRejected("a peer", address(), "its request cannot be deleted: " + e);
         }
     }
 
     @Override
     public void close() {
-        folder.close();
-        node.forget(this);
-        node.unmap(folder::tryFree);
+        directory.close();
+        node.remove(this);
+        node.unmap(directory::tryUnmap);
     }
 }

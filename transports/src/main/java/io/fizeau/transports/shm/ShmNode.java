@@ -2,15 +2,15 @@ package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.LocalPath;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.loop.PolledConnection;
 import io.fizeau.transports.loop.PollingNode;
-import io.fizeau.transports.shm.Layout.Request;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,35 +22,38 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the rings of its connections, one after the other. What closes may come from any thread, the rest from one. */
+/**
+ * A node that polls the rings of its connections round-robin. Close methods are thread-safe; everything else is
+ * confined to the polling thread.
+ */
 final class ShmNode extends PollingNode {
-    /** Between two looks at the clock, which costs as much as several polls. */
-    private static final int POLLS_PER_LOOK = 16;
+    /** Reading the clock costs as much as several polls. */
+    private static final int POLLS_PER_CLOCK_READ = 16;
 
-    private static final long SELDOM_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long LAST_LEAVER_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SLOW_POLL_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long LIVENESS_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long UNMAP_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final long connectTimeoutNs;
     private final ProcessIdentity self;
-    private final ArrayDeque<ShmConnection> opening = new ArrayDeque<>(); // by the driving thread
+    private final ArrayDeque<ShmConnection> pendingConnects = new ArrayDeque<>(); // polling thread only
 
-    /** What could not be unmapped when it was closed, because somebody was inside. */
-    private final ConcurrentLinkedQueue<BooleanSupplier> closing = new ConcurrentLinkedQueue<>();
+    /** Mappings that were in use when they were closed. */
+    private final ConcurrentLinkedQueue<BooleanSupplier> deferredUnmaps = new ConcurrentLinkedQueue<>();
 
-    private final Map<ProcessIdentity, ProcessWatch> watches = new HashMap<>(); // under its lock
+    private final Map<ProcessIdentity, ProcessMonitor> monitors = new HashMap<>(); // guarded by itself
 
-    private int untilLook; // by the driving thread
-    private long lookedNs; // by the driving thread
-    private long checkedNs; // by the driving thread
+    private int pollsUntilClockRead; // polling thread only
+    private long lastClockReadNs; // polling thread only
+    private long lastCheckNs; // polling thread only
 
     ShmNode(
             final int maxMessageBytes,
             final long connectTimeoutNs,
             final ProcessIdentity self,
-            final Driving driving,
+            final ThreadingMode threadingMode,
             final NodeContext context) {
-        super(maxMessageBytes, driving, context);
+        super(maxMessageBytes, threadingMode, context);
         this.connectTimeoutNs = connectTimeoutNs;
         this.self = self;
     }
@@ -59,84 +62,86 @@ final class ShmNode extends PollingNode {
     public Listener listen(final Address address, final ConnectionHandler handler) {
         final LocalPath path = requirePath(address);
         requireOpen();
-        return add(new ShmListener(this, ListenerFolder.create(path, maxMessageBytes(), self), handler));
+        return add(new ShmListener(this, ListenerDirectory.create(path, maxMessageBytes(), self), handler));
     }
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final LocalPath path = requirePath(address);
         requireOpen();
-        final ShmConnection connection = request(path, handler);
+        final ShmConnection connection = requestConnection(path, handler);
         if (!add(connection)) {
-            throw closed();
+            throw closedException();
         }
-        opening.add(connection);
+        pendingConnects.add(connection);
         return connection;
     }
 
-    private ShmConnection request(final LocalPath address, final ConnectionHandler handler) {
+    private ShmConnection requestConnection(final LocalPath address, final ConnectionHandler handler) {
         final Path path = Path.of(address.path());
         final RendezvousFile listener;
-        final ProcessWatch watch;
+        final ProcessMonitor monitor;
         try {
-            listener = ListenerFolder.read(path);
+            listener = ListenerDirectory.read(path);
             if (listener.maxMessageBytes() != maxMessageBytes()) {
-                throw new IOException("its maxMessage is " + listener.maxMessageBytes() + ", and here it is "
-                        + maxMessageBytes() + ": set the same at both ends");
+                throw new IOException("its maxMessage is " + listener.maxMessageBytes() + ", but the local one is "
+                        + maxMessageBytes() + ": set the same value on client and server");
             }
-            watch = watch(listener.maker());
+            monitor = acquireMonitor(listener.owner());
         } catch (final NoSuchFileException e) {
-            return nobody(address, handler);
+            return unreachableConnection(address, handler);
         } catch (final IOException e) {
             report("cannot connect to " + address.text() + ": " + e.getMessage());
-            return nobody(address, handler);
+            return unreachableConnection(address, handler);
         }
         final SealedMemory memory;
-        final Rings rings;
+        final ShmRings rings;
         try {
-            memory = SealedMemory.create(Layout.connectionBytes(maxMessageBytes()));
+            memory = SealedMemory.create(ShmLayout.connectionBytes(maxMessageBytes()));
             rings = map(memory);
         } catch (final IOException e) {
-            unwatch(watch);
+            releaseMonitor(monitor);
             throw new TransportException(
                     NextStep.FAIL_RUN,
-                    "cannot connect to " + address.text() + ": " + e.getMessage() + "; a lower maxMessage needs less",
+                    "cannot connect to " + address.text() + ": " + e.getMessage()
+                            + "; a lower maxMessage needs less memory",
                     e);
         }
         try {
-            final Path request = ListenerFolder.request(
+            final Path request = ListenerDirectory.submitRequest(
                     path,
                     listener,
-                    new RendezvousFile(RendezvousFile.Kind.CONNECTION, maxMessageBytes(), self, memory.descriptor()));
-            return new ShmConnection(this, rings, watch, address, handler, null, new Request(request, memory));
+                    new RendezvousFile(RendezvousFileKind.CONNECTION, maxMessageBytes(), self, memory.descriptor()));
+            return new ShmConnection(
+                    this, rings, monitor, address, handler, null, new ShmConnectRequest(request, memory));
         } catch (final IOException e) {
-            rings.tryFree();
+            rings.tryUnmap();
             memory.close();
-            unwatch(watch);
-            if (!(e instanceof NoSuchFileException)) { // else it has gone meanwhile
+            releaseMonitor(monitor);
+            if (!(e instanceof NoSuchFileException)) { // otherwise the listener has closed
                 report("cannot connect to " + address.text() + ": " + e.getMessage());
             }
-            return nobody(address, handler);
+            return unreachableConnection(address, handler);
         }
     }
 
-    private Rings map(final SealedMemory memory) throws IOException {
+    private ShmRings map(final SealedMemory memory) throws IOException {
         try {
-            return Rings.map(memory, maxMessageBytes(), false);
+            return ShmRings.map(memory, maxMessageBytes(), false);
         } catch (final IOException e) {
             memory.close();
             throw e;
         }
     }
 
-    private ShmConnection nobody(final LocalPath address, final ConnectionHandler handler) {
-        return new ShmConnection(this, Rings.ofNobody(), null, address, handler, null, null);
+    private ShmConnection unreachableConnection(final LocalPath address, final ConnectionHandler handler) {
+        return new ShmConnection(this, ShmRings.unreachable(), null, address, handler, null, null);
     }
 
-    /** Opens a connection that a listener has accepted. By the driving thread. */
-    void accepted(final ShmListener listener, final Rings rings, final ProcessWatch watch) {
+    /** Opens a connection that a listener has accepted. Called by the polling thread. */
+    void onAccepted(final ShmListener listener, final ShmRings rings, final ProcessMonitor monitor) {
         final ShmConnection connection =
-                new ShmConnection(this, rings, watch, listener.address(), listener.handler(), listener, null);
+                new ShmConnection(this, rings, monitor, listener.address(), listener.handler(), listener, null);
         if (add(connection) && connection.admit()) {
             listener.onAccepted();
             connection.accept();
@@ -144,115 +149,112 @@ final class ShmNode extends PollingNode {
     }
 
     @Override
-    protected int advance() {
-        untilLook--;
-        int count = untilLook > 0 ? 0 : look();
-        for (int left = opening.size(); left > 0; left--) {
-            final ShmConnection next = opening.remove();
-            if (next.finishOpening()) {
+    protected int pollPendingConnects() {
+        pollsUntilClockRead--;
+        int count = pollsUntilClockRead > 0 ? 0 : doHousekeeping();
+        for (int left = pendingConnects.size(); left > 0; left--) {
+            final ShmConnection next = pendingConnects.remove();
+            if (next.finishConnect()) {
                 count++;
             } else {
-                opening.add(next);
+                pendingConnects.add(next);
             }
         }
         return count;
     }
 
-    /** Now and then: whether the peers live, and what could not be unmapped before. */
-    private int look() {
+    /** Periodically checks peer liveness and retries deferred unmaps. */
+    private int doHousekeeping() {
         final long nowNs = System.nanoTime();
-        // Who polls seldom looks each time, and so notices as soon.
-        untilLook = nowNs - lookedNs > SELDOM_NS ? 1 : POLLS_PER_LOOK;
-        lookedNs = nowNs;
-        if (nowNs - checkedNs < CHECK_NS) {
+        // If polls are infrequent, read the clock on each one so that detection is not delayed.
+        pollsUntilClockRead = nowNs - lastClockReadNs > SLOW_POLL_THRESHOLD_NS ? 1 : POLLS_PER_CLOCK_READ;
+        lastClockReadNs = nowNs;
+        if (nowNs - lastCheckNs < LIVENESS_CHECK_INTERVAL_NS) {
             return 0;
         }
-        checkedNs = nowNs;
-        closing.removeIf(BooleanSupplier::getAsBoolean);
-        int dead = 0;
-        synchronized (watches) {
-            for (final ProcessWatch watch : watches.values()) {
-                if (!watch.isAlive()) {
-                    dead++;
+        lastCheckNs = nowNs;
+        deferredUnmaps.removeIf(BooleanSupplier::getAsBoolean);
+        int deadCount = 0;
+        synchronized (monitors) {
+            for (final ProcessMonitor monitor : monitors.values()) {
+                if (!monitor.isAlive()) {
+                    deadCount++;
                     for (final PolledConnection connection : connections()) {
-                        ((ShmConnection) connection).onProcessDied(watch);
+                        ((ShmConnection) connection).onProcessDied(monitor);
                     }
                 }
             }
         }
-        return dead;
+        return deadCount;
     }
 
     /**
-     * Watches a process for one more connection.
+     * Returns the reference-counted monitor of a peer process. Release it with {@link #releaseMonitor}.
      *
-     * @param process the one at the other end.
-     * @return its watch, for {@link #unwatch}.
-     * @throws IOException if it cannot be watched, or is dead.
+     * @throws IOException if the process is dead or cannot be monitored.
      */
-    ProcessWatch watch(final ProcessIdentity process) throws IOException {
-        if (process.namespace() != self.namespace()) {
-            throw new IOException("the other end is in another container (pid namespace " + process.namespace()
-                    + ", and here it is " + self.namespace() + "), where its end would not be noticed: share one");
+    ProcessMonitor acquireMonitor(final ProcessIdentity process) throws IOException {
+        if (process.pidNamespace() != self.pidNamespace()) {
+            throw new IOException("the peer is in another PID namespace (" + process.pidNamespace() + ", local "
+                    + self.pidNamespace() + "), where its death cannot be detected: use the same namespace");
         }
-        synchronized (watches) {
-            ProcessWatch watch = watches.get(process);
-            if (watch == null) {
-                watch = ProcessWatch.open(process);
-                watches.put(process, watch);
+        synchronized (monitors) {
+            ProcessMonitor monitor = monitors.get(process);
+            if (monitor == null) {
+                monitor = ProcessMonitor.open(process);
+                monitors.put(process, monitor);
             }
-            watch.addUser();
-            return watch;
+            monitor.retain();
+            return monitor;
         }
     }
 
-    void unwatch(final ProcessWatch watch) {
-        synchronized (watches) {
-            if (watch.removeUser()) {
-                watches.values().remove(watch);
-                watch.close();
+    void releaseMonitor(final ProcessMonitor monitor) {
+        synchronized (monitors) {
+            if (monitor.release()) {
+                monitors.values().remove(monitor);
+                monitor.close();
             }
         }
     }
 
     /**
-     * Unmaps what is closed: now, or when whoever is inside has left.
+     * Unmaps closed memory now, or later if it is in use.
      *
-     * @param unmapping tries it, and says whether it is done.
+     * @param tryUnmap attempts the unmap and returns whether it succeeded.
      */
-    void unmap(final BooleanSupplier unmapping) {
-        if (!unmapping.getAsBoolean()) {
-            closing.add(unmapping);
+    void unmap(final BooleanSupplier tryUnmap) {
+        if (!tryUnmap.getAsBoolean()) {
+            deferredUnmaps.add(tryUnmap);
         }
     }
 
     @Override
     public void close() {
         super.close();
-        // Another thread that is inside of a poll or a send is there for nanoseconds, or for as long as a callback
-        // takes.
+        // Another thread holds a guard only for the duration of a send or a callback.
         final long startNs = System.nanoTime();
-        closing.removeIf(BooleanSupplier::getAsBoolean);
-        while (!closing.isEmpty() && System.nanoTime() - startNs < LAST_LEAVER_NS) {
+        deferredUnmaps.removeIf(BooleanSupplier::getAsBoolean);
+        while (!deferredUnmaps.isEmpty() && System.nanoTime() - startNs < UNMAP_TIMEOUT_NS) {
             Thread.onSpinWait();
-            closing.removeIf(BooleanSupplier::getAsBoolean);
+            deferredUnmaps.removeIf(BooleanSupplier::getAsBoolean);
         }
     }
 
-    /** Tells the error handler what has gone wrong, in one line. */
-    void report(final String what) {
+    /** Reports a one-line error to the error handler. */
+    void report(final String message) {
         context()
                 .errors()
                 .onError(new TransportException(
-                        NextStep.FAIL_RUN, "node " + context().name() + " " + what));
+                        NextStep.FAIL_RUN, "node " + context().name() + " " + message));
     }
 
-    /** Tells the error handler who was refused where and why, in one line; the listener has counted it. */
-    void reportRefused(final String who, final Address where, final @Nullable String why) {
+    /** Reports a rejected peer to the error handler. Does not count it. */
+    void reportRejected(final String subject, final Address address, final @Nullable String reason) {
         context()
                 .errors()
                 .onError(new TransportException(
-                        NextStep.GO_ON, "shm refused " + who + " at " + where.text() + ": " + why));
+                        NextStep.CONTINUE, "shm refused " + subject + " at " + address.text() + ": " + reason));
     }
 
     long connectTimeoutNs() {
@@ -264,6 +266,6 @@ final class ShmNode extends PollingNode {
             return path;
         }
         throw TransportException.badRequest("address " + address.text()
-                + " is not of the form that shm uses: give an absolute path, for example /dev/shm/orders");
+                + " is not a valid shm address: give an absolute path, for example /dev/shm/orders");
     }
 }

@@ -2,8 +2,8 @@ package io.fizeau.transports.shm;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.LocalPath;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
@@ -18,45 +18,42 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shared memory between two processes of one user: for each connection a file that both map, with one of Agrona's one-to-one rings
- * each way. No system call is on a message's way, and nobody is between the two ends.
+ * Shared memory between two processes of the same user. Each connection has one mapping with an Agrona one-to-one ring
+ * buffer per direction. The message path has no system calls and no intermediary.
  *
- * <p>Addresses are paths. A listener makes a folder there, which is its user's alone; put it into {@code /dev/shm}, so that no disk
- * is behind it. Both ends must have the same {@code maxMessage}. A peer's death is found by asking the kernel about its process, so
- * both must be in one pid namespace; a peer that is only stopped is not taken for dead.
+ * <p>Addresses are paths. A listener creates a private directory there, preferably under {@code /dev/shm}. Client and
+ * server must use the same {@code maxMessage}. They must also share a PID namespace, because peer death is detected
+ * through /proc; a stopped peer is not considered dead.
  */
 public final class ShmTransport extends BaseTransport {
-    /** The shortest {@code maxMessage}. */
-    static final int LEAST_MESSAGE_BYTES = 64;
+    /** The lower bound of {@code maxMessage}. */
+    static final int MIN_MESSAGE_LIMIT_BYTES = 64;
 
-    /** The longest {@code maxMessage}. */
-    static final int LONGEST_MESSAGE_BYTES = 16 << 20;
+    /** The upper bound of {@code maxMessage}. */
+    static final int MAX_MESSAGE_LIMIT_BYTES = 16 << 20;
 
-    /** The longest message. */
+    /** The max message length. */
     static final Option<Integer> MAX_MESSAGE = Option.bytes(
             "maxMessage",
             64 << 10,
-            LEAST_MESSAGE_BYTES,
-            LONGEST_MESSAGE_BYTES,
-            "longest message in bytes, the same at both ends; each of a connection's two rings holds at least eight of them");
+            MIN_MESSAGE_LIMIT_BYTES,
+            MAX_MESSAGE_LIMIT_BYTES,
+            "max message length in bytes, equal on client and server; each of a connection's two rings has eight times this capacity or more");
 
-    /** How long connecting may take. */
+    /** The connect timeout. */
     static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
             "connectTimeout",
             Duration.ofSeconds(5),
             Duration.ofMillis(1),
             Duration.ofMinutes(5),
-            "how long a listener may take to accept");
+            "max time for the listener to accept");
 
-    /** The look at the clock after at most 16 polls, each 100 ms apart, and what was due since then. */
+    /** Covers up to 16 polls between clock reads at 100 ms each, plus the liveness check interval. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** For the service loader. */
     public ShmTransport() {
-        super(
-                "shm",
-                "two rings in shared memory for each connection, between processes of one host",
-                List.of(MAX_MESSAGE, CONNECT_TIMEOUT));
+        super("shm", "shared memory IPC with two ring buffers per connection", List.of(MAX_MESSAGE, CONNECT_TIMEOUT));
     }
 
     @Override
@@ -71,12 +68,12 @@ public final class ShmTransport extends BaseTransport {
 
     @Override
     public Availability availability(final Settings settings) {
-        return SharedMemory.availability();
+        return ShmFileSystem.availability();
     }
 
     @Override
     public Address loopbackAddress(final Settings settings) {
-        return new LocalPath(SharedMemory.newPath().toString());
+        return new LocalPath(ShmFileSystem.newPath().toString());
     }
 
     @Override
@@ -84,12 +81,16 @@ public final class ShmTransport extends BaseTransport {
         final ProcessIdentity self;
         try {
             self = ProcessIdentity.self();
-            SharedMemory.sweep(self);
+            ShmFileSystem.removeStaleDirectories(self);
         } catch (final IOException e) {
             throw new TransportException(NextStep.FAIL_RUN, "shm cannot run here: " + e.getMessage(), e);
         }
         final ShmNode node = new ShmNode(
-                settings.get(MAX_MESSAGE), settings.get(CONNECT_TIMEOUT).toNanos(), self, drivingOf(settings), context);
-        return driven(node, settings, context);
+                settings.get(MAX_MESSAGE),
+                settings.get(CONNECT_TIMEOUT).toNanos(),
+                self,
+                threadingModeOf(settings),
+                context);
+        return applyThreadingMode(node, settings, context);
     }
 }

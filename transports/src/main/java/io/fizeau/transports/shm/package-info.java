@@ -1,4 +1,4 @@
-/** Shared memory: two rings in a mapped file for each connection, between processes of one user on one host. */
+/** The shared memory transport: two ring buffers per connection, between processes of one user on one host. */
 @NullMarked
 package io.fizeau.transports.shm;
 

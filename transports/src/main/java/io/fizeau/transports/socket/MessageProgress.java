@@ -3,90 +3,79 @@ package io.fizeau.transports.socket;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Whether a peer goes on with a message that it has begun. The delivering thread notes what has come, without a clock; a watching
- * thread, which may be the same, looks now and then.
+ * Detects a peer that stalls in the middle of a message. The receiving thread records progress without reading the
+ * clock, and a watchdog thread, possibly the same one, checks it periodically.
  */
 public final class MessageProgress {
-    /** As much of a long message within the time-out shows that the peer goes on: 17 kbit/s by default. */
-    private static final int PROGRESS_BYTES = 64 << 10;
+    /** The number of bytes per timeout period that counts as progress: 17 kbit/s by default. */
+    private static final int MIN_PROGRESS_BYTES = 64 << 10;
 
-    /** Looks are this many times as frequent as the time-out. */
-    private static final int LOOKS = 8;
+    private static final int CHECKS_PER_TIMEOUT = 8;
 
-    private static final int NUMBER_SHIFT = 32;
+    private static final int SEQUENCE_SHIFT = 32;
 
     private final long timeoutNs;
-    private final AtomicLong unfinished =
-            new AtomicLong(); // 0, or the message's number and its bytes; by the delivering thread
-    private int number; // by the delivering thread
+    private final AtomicLong partialMessage =
+            new AtomicLong(); // 0, or sequence and byte count; written by the receiving thread
+    private int sequence; // receiving thread only
 
-    private long seen; // by the watching thread, as the next two
-    private long waitedNs;
-    private long lookedNs;
+    private long lastObserved; // watchdog thread only, like the next two
+    private long stalledNs;
+    private long lastCheckNs;
 
     /**
-     * Begins with no message.
+     * Creates a tracker.
      *
-     * @param timeoutNs how long a message may stand still.
+     * @param timeoutNs how long a partial message may make no progress.
      */
     public MessageProgress(final long timeoutNs) {
         this.timeoutNs = timeoutNs;
     }
 
-    /**
-     * How often to call {@link #isStuck}.
-     *
-     * @param timeoutNs how long a message may stand still.
-     * @return nanoseconds.
-     */
-    public static long lookNs(final long timeoutNs) {
-        return timeoutNs / LOOKS;
+    /** Returns the interval at which to call {@link #isTimedOut}. */
+    public static long checkIntervalNs(final long timeoutNs) {
+        return timeoutNs / CHECKS_PER_TIMEOUT;
     }
 
     /**
-     * Notes where the stream stands after a delivery. By the delivering thread.
+     * Records the state of the stream after a delivery. Called by the receiving thread.
      *
-     * @param isNext whether messages were delivered, so that what is left belongs to another one than before.
-     * @param leftBytes how much has come of a message that is not complete; 0 if there is none, or if it is this end that keeps the
-     *     peer waiting.
+     * @param hasDelivered whether messages were delivered, so that any remainder belongs to a new message.
+     * @param partialBytes the bytes received of a partial message; 0 if there is none or the local side is applying back
+     *     pressure.
      */
-    public void note(final boolean isNext, final int leftBytes) {
-        if (isNext) {
-            number++;
+    public void update(final boolean hasDelivered, final int partialBytes) {
+        if (hasDelivered) {
+            sequence++;
         }
-        if (leftBytes > 0) {
-            unfinished.lazySet((long) number << NUMBER_SHIFT | leftBytes);
-        } else if (unfinished.getPlain() != 0) {
-            unfinished.lazySet(0);
+        if (partialBytes > 0) {
+            partialMessage.lazySet((long) sequence << SEQUENCE_SHIFT | partialBytes);
+        } else if (partialMessage.getPlain() != 0) {
+            partialMessage.lazySet(0);
         }
     }
 
-    /**
-     * Whether a message is unfinished. By any thread.
-     *
-     * @return true if the peer has begun one.
-     */
-    public boolean isUnfinished() {
-        return unfinished.get() != 0;
+    /** Returns whether a message is partially received. Thread-safe. */
+    public boolean hasPartialMessage() {
+        return partialMessage.get() != 0;
     }
 
     /**
-     * Looks whether the peer has gone on since the last looks. By the watching thread. Time in which nobody looked counts little: a
-     * process that was stopped does not blame its peers.
-     *
-     * @param nowNs the time.
-     * @return true if a message has stood still for the time-out.
+     * Returns whether a partial message has made no progress for the timeout. Called by the watchdog thread. Long gaps
+     * between checks are capped, so that a pause of this process does not time out its peers.
      */
-    public boolean isStuck(final long nowNs) {
-        final long now = unfinished.get();
-        final boolean isSame = now != 0 && now >>> NUMBER_SHIFT == seen >>> NUMBER_SHIFT && now - seen < PROGRESS_BYTES;
-        if (isSame && seen != 0) {
-            waitedNs += Math.min(nowNs - lookedNs, 2 * lookNs(timeoutNs));
+    public boolean isTimedOut(final long nowNs) {
+        final long current = partialMessage.get();
+        final boolean hasNoProgress = current != 0
+                && current >>> SEQUENCE_SHIFT == lastObserved >>> SEQUENCE_SHIFT
+                && current - lastObserved < MIN_PROGRESS_BYTES;
+        if (hasNoProgress && lastObserved != 0) {
+            stalledNs += Math.min(nowNs - lastCheckNs, 2 * checkIntervalNs(timeoutNs));
         } else {
-            seen = now;
-            waitedNs = 0;
+            lastObserved = current;
+            stalledNs = 0;
         }
-        lookedNs = nowNs;
-        return waitedNs >= timeoutNs;
+        lastCheckNs = nowNs;
+        return stalledNs >= timeoutNs;
     }
 }

@@ -2,25 +2,22 @@ package io.fizeau.transports.socket;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.transport.NodeContext;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.SocketException;
 import java.util.Locale;
 
-/** What goes wrong at an address, in one line that names it and says what to do. Stateless. */
+/** Creates one-line, actionable exceptions for socket errors. Stateless. */
 public final class SocketErrors {
     private SocketErrors() {}
 
     /**
-     * Checks that an address is a host and a port.
+     * Returns the address as a host and port.
      *
-     * @param transport the transport's name.
-     * @param address the address given.
-     * @return the same as host and port.
-     * @throws TransportException if it is of another form.
+     * @throws TransportException if it has another form.
      */
     public static HostPort requireHostPort(final String transport, final Address address) {
         if (address instanceof HostPort hostPort) {
@@ -30,84 +27,62 @@ public final class SocketErrors {
                 + " uses: give host:port, for example 127.0.0.1:4000");
     }
 
-    /**
-     * Why a node could not listen.
-     *
-     * @param address where.
-     * @param cause what the system said.
-     * @return the exception to throw.
-     */
+    /** Returns the exception for a failed bind. */
     public static TransportException cannotListen(final HostPort address, final IOException cause) {
-        final String said = String.valueOf(cause.getMessage());
-        final String lower = said.toLowerCase(Locale.ROOT);
-        if (lower.contains("already in use")) {
+        final String message = String.valueOf(cause.getMessage());
+        final String lowerCase = message.toLowerCase(Locale.ROOT);
+        if (lowerCase.contains("already in use")) {
             return new TransportException(
                     NextStep.RETRY,
                     "address " + address.text() + " is taken: choose another port, or port 0 for any free one",
                     cause);
         }
-        if (lower.contains("permission denied")) {
+        if (lowerCase.contains("permission denied")) {
             return TransportException.badRequest(
-                    "address " + address.text() + " is not allowed to this user: choose a port from 1024 up", cause);
+                    "address " + address.text() + " requires privileges: choose a port of 1024 or higher", cause);
         }
-        if (cause instanceof BindException || lower.contains("assign requested") || cause instanceof SocketException) {
+        if (cause instanceof BindException
+                || lowerCase.contains("assign requested")
+                || cause instanceof SocketException) {
             return TransportException.badRequest(
-                    "address " + address.text() + " is not one of this host's (" + said
-                            + "): listen on 127.0.0.1, 0.0.0.0, or an address that this host has",
+                    "address " + address.text() + " is not a local address (" + message
+                            + "): listen on 127.0.0.1, 0.0.0.0, or an address of this host",
                     cause);
         }
-        return new TransportException(NextStep.FAIL_RUN, "cannot listen at " + address.text() + ": " + said, cause);
+        return new TransportException(NextStep.FAIL_RUN, "cannot listen at " + address.text() + ": " + message, cause);
     }
 
     /**
-     * That a system resource ran out or an operation failed that normally cannot.
+     * Returns the exception for an unexpected I/O failure, such as resource exhaustion.
      *
-     * @param what what was tried, such as {@code open a socket}.
-     * @param cause what the system said.
-     * @return the exception to throw or to report.
+     * @param operation the operation, such as {@code open a socket}.
      */
-    public static TransportException failed(final String what, final IOException cause) {
-        final String said = String.valueOf(cause.getMessage());
-        final String advice = said.contains("Too many open files") ? "; raise the limit on open files (ulimit -n)" : "";
-        return new TransportException(NextStep.FAIL_RUN, "cannot " + what + ": " + said + advice, cause);
+    public static TransportException operationFailed(final String operation, final IOException cause) {
+        final String message = String.valueOf(cause.getMessage());
+        final String remedy =
+                message.contains("Too many open files") ? "; raise the limit on open files (ulimit -n)" : "";
+        return new TransportException(NextStep.FAIL_RUN, "cannot " + operation + ": " + message + remedy, cause);
     }
 
-    /**
-     * Reports such a failure that ends nothing.
-     *
-     * @param context the node's, whose error handler is told.
-     * @param what what was tried.
-     * @param cause what the system said.
-     */
-    public static void report(final NodeContext context, final String what, final IOException cause) {
-        context.errors().onError(failed(what, cause));
+    /** Reports a non-fatal I/O failure to the node's error handler. */
+    public static void report(final NodeContext context, final String operation, final IOException cause) {
+        context.errors().onError(operationFailed(operation, cause));
     }
 
-    /**
-     * That there is no memory for what a peer sends.
-     *
-     * @param transport the transport's name.
-     * @param peer who sends it.
-     * @param cause what the virtual machine said.
-     * @return the exception to report, when the connection has been closed.
-     */
-    public static TransportException noMemory(final String transport, final String peer, final OutOfMemoryError cause) {
+    /** Returns the exception for a connection that was closed because its input could not be buffered. */
+    public static TransportException outOfMemory(
+            final String transport, final String peer, final OutOfMemoryError cause) {
         return new TransportException(
                 NextStep.FAIL_RUN,
-                transport + " has no memory for what " + peer + " sends, and has closed its connection: "
+                transport + " ran out of memory for input from " + peer + " and closed the connection: "
                         + cause.getMessage()
-                        + "; give the process more (-Xmx, -XX:MaxDirectMemorySize), or use a smaller maxMessage or fewer"
+                        + "; raise -Xmx or -XX:MaxDirectMemorySize, or use a smaller maxMessage or fewer"
                         + " connections",
                 cause);
     }
 
-    /**
-     * That a node was used after its end.
-     *
-     * @param node the node's name.
-     * @return the exception to throw.
-     */
-    public static TransportException nodeClosed(final String node) {
-        return TransportException.badRequest("node " + node + " is closed: open a new one");
+    /** Returns the exception for using a closed node. */
+    public static TransportException nodeClosed(final String nodeName) {
+        return TransportException.badRequest("node " + nodeName + " is closed: open a new one");
     }
 }

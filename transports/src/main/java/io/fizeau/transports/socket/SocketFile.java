@@ -22,25 +22,24 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The file of a Unix domain socket that listens: what may be in its way, who may use it, and that it goes with the listener. The
- * file belongs to its owner alone. Immutable and thread-safe.
+ * The file of a listening Unix domain socket. It is accessible only to its owner and is removed with the listener.
+ * Immutable and thread-safe.
  *
- * <p>A socket file of this user at which nobody listens is what a killed process has left, and is replaced. Whatever else is found
- * there is refused and left alone.
+ * <p>A stale socket file of the same user is replaced. Any other existing file is left alone and the bind fails.
  *
- * <p>A system makes a socket's file with the rights that the process gives to any file, and listens at once. So it is bound in a folder
- * that is its user's alone, and gets its name, which nothing else must have, when its rights are right. Tools such as {@code ss} show
- * the first name.
+ * <p>The kernel creates a socket file according to the umask, and it accepts connections immediately. The socket is
+ * therefore bound in a private directory, restricted, and then hard-linked to its final path. Tools such as {@code ss}
+ * show the temporary path.
  */
 public final class SocketFile implements Closeable {
-    /** What {@code sun_path} holds on Linux, without the zero at its end. */
-    private static final int LONGEST_PATH_BYTES = 107;
+    /** The capacity of {@code sun_path} on Linux, excluding the terminating NUL. */
+    private static final int MAX_PATH_BYTES = 107;
 
-    private static final int TYPE_MASK = 0xf000;
-    private static final int SOCKET_TYPE = 0xc000;
-    private static final Path THIS_PROCESS = Path.of("/proc/self");
+    private static final int S_IFMT = 0xf000;
+    private static final int S_IFSOCK = 0xc000;
+    private static final Path PROC_SELF = Path.of("/proc/self");
     private static final int NAME_RADIX = 36;
-    private static final int NAMES = NAME_RADIX * NAME_RADIX * NAME_RADIX * NAME_RADIX * NAME_RADIX;
+    private static final int NAME_COUNT = NAME_RADIX * NAME_RADIX * NAME_RADIX * NAME_RADIX * NAME_RADIX;
     private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
@@ -53,30 +52,25 @@ public final class SocketFile implements Closeable {
     }
 
     /**
-     * A path as a socket's address.
+     * Converts an absolute path to a socket address.
      *
-     * @param path absolute.
-     * @return the address.
-     * @throws TransportException if the path is longer than the system allows.
+     * @throws TransportException if the path is too long.
      */
     public static UnixDomainSocketAddress address(final String path) {
         final int bytes = path.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > LONGEST_PATH_BYTES) {
+        if (bytes > MAX_PATH_BYTES) {
             throw TransportException.badRequest("address " + path + " is " + bytes
-                    + " bytes long: the path of a Unix socket may have " + LONGEST_PATH_BYTES + " (108 with its end)");
+                    + " bytes long: a Unix socket path is limited to " + MAX_PATH_BYTES + " (108 including the NUL)");
         }
         return UnixDomainSocketAddress.of(path);
     }
 
     /**
-     * Binds a socket at a path, and starts to listen.
+     * Binds a socket to an absolute path and starts listening.
      *
-     * @param channel an unbound Unix domain socket; it stays the caller's, also when this fails.
-     * @param path absolute.
-     * @param backlog how many connects may wait to be accepted.
-     * @return the file; closing it removes it, if it still is this one. Close the channel first.
-     * @throws TransportException if something is in the way, or the path cannot be used, and then no file is left; the message says what
-     *     and what to do.
+     * @param channel an unbound Unix domain socket. The caller keeps ownership, also on failure.
+     * @return the file, to be closed after the channel.
+     * @throws TransportException if the path is occupied or unusable. No file is left behind.
      */
     public static SocketFile bind(final ServerSocketChannel channel, final String path, final int backlog) {
         final Path file = address(path).getPath();
@@ -84,40 +78,40 @@ public final class SocketFile implements Closeable {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 removeStale(file);
             }
-            bindApart(channel, file, backlog);
+            bindPrivately(channel, file, backlog);
             return new SocketFile(file, fileKey(file));
         } catch (final FileAlreadyExistsException e) {
             throw TransportException.badRequest(
                     "address " + path + " is taken: "
-                            + (e.getReason() == null ? "something has just been made there" : e.getReason())
+                            + (e.getReason() == null ? "a file was created there concurrently" : e.getReason())
                             + "; choose another path",
                     e);
         } catch (final IOException e) {
             throw TransportException.badRequest(
-                    "cannot listen at " + path + ": " + said(e)
-                            + "; choose a path in a folder that exists and this user may write to",
+                    "cannot listen at " + path + ": " + describe(e)
+                            + "; choose a path in an existing directory that this user can write to",
                     e);
         }
     }
 
-    private static void bindApart(final ServerSocketChannel channel, final Path file, final int backlog)
+    private static void bindPrivately(final ServerSocketChannel channel, final Path file, final int backlog)
             throws IOException {
-        final Path apart = Files.createDirectory(
+        final Path privateDirectory = Files.createDirectory(
                 file.resolveSibling(
-                        ".f" + Integer.toString(ThreadLocalRandom.current().nextInt(NAMES), NAME_RADIX)),
+                        ".f" + Integer.toString(ThreadLocalRandom.current().nextInt(NAME_COUNT), NAME_RADIX)),
                 OWNER_ONLY);
-        final Path unnamed = apart.resolve("s");
+        final Path temporaryPath = privateDirectory.resolve("s");
         try {
-            channel.bind(address(unnamed.toString()), backlog);
-            Files.setPosixFilePermissions(unnamed, PosixFilePermissions.fromString("rw-------"));
-            Files.createLink(file, unnamed);
+            channel.bind(address(temporaryPath.toString()), backlog);
+            Files.setPosixFilePermissions(temporaryPath, PosixFilePermissions.fromString("rw-------"));
+            Files.createLink(file, temporaryPath);
         } finally {
-            Files.deleteIfExists(unnamed);
-            Files.delete(apart);
+            Files.deleteIfExists(temporaryPath);
+            Files.delete(privateDirectory);
         }
     }
 
-    /** Removes the file, unless another one has taken its place. */
+    /** Removes the file, unless it has been replaced. */
     @Override
     public void close() throws IOException {
         try {
@@ -125,33 +119,33 @@ public final class SocketFile implements Closeable {
                 Files.deleteIfExists(path);
             }
         } catch (final NoSuchFileException e) {
-            return; // somebody has cleaned up already
+            return; // already removed
         }
     }
 
     private static void removeStale(final Path file) throws IOException {
         if (!isSocket(file)) {
-            throw inTheWay(file, "a file is there that is no socket");
+            throw pathOccupied(file, "the existing file is not a socket");
         }
-        if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(THIS_PROCESS))) {
-            throw inTheWay(
+        if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(PROC_SELF))) {
+            throw pathOccupied(
                     file,
                     "the socket there belongs to "
                             + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).getName());
         }
-        if (isListenedAt(file)) {
-            throw inTheWay(file, "another process listens there");
+        if (hasListener(file)) {
+            throw pathOccupied(file, "another process listens there");
         }
         Files.deleteIfExists(file);
     }
 
     private static boolean isSocket(final Path file) throws IOException {
         final int mode = (Integer) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
-        return (mode & TYPE_MASK) == SOCKET_TYPE;
+        return (mode & S_IFMT) == S_IFSOCK;
     }
 
-    /** Asks without waiting: a listener whose queue is full is a listener. */
-    private static boolean isListenedAt(final Path file) throws IOException {
+    /** Probes with a non-blocking connect. A full backlog also indicates a listener. */
+    private static boolean hasListener(final Path file) throws IOException {
         try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             probe.configureBlocking(false);
             probe.connect(UnixDomainSocketAddress.of(file));
@@ -169,11 +163,11 @@ public final class SocketFile implements Closeable {
                 + Files.getAttribute(file, "unix:ino", LinkOption.NOFOLLOW_LINKS);
     }
 
-    private static FileAlreadyExistsException inTheWay(final Path file, final String what) {
-        return new FileAlreadyExistsException(file.toString(), null, what);
+    private static FileAlreadyExistsException pathOccupied(final Path file, final String reason) {
+        return new FileAlreadyExistsException(file.toString(), null, reason);
     }
 
-    private static String said(final IOException e) {
-        return e instanceof NoSuchFileException ? "its folder is gone" : String.valueOf(e.getMessage());
+    private static String describe(final IOException e) {
+        return e instanceof NoSuchFileException ? "its directory does not exist" : String.valueOf(e.getMessage());
     }
 }

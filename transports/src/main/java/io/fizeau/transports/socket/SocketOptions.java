@@ -13,109 +13,98 @@ import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * The options of a transport over TCP, read once when its node opens. Immutable and thread-safe.
+ * The options of a TCP transport, read once when its node opens. Immutable and thread-safe.
  *
- * <p><b>Liveness.</b> A peer that closes or whose process dies is noticed at once, because its kernel says so. A host that
- * vanishes says nothing: the kernel's keep-alive probes find it within the time of the option {@link #LIVENESS} on a connection that is quiet. While
- * data is on its way unacknowledged, Linux sends no such probes and gives up only after {@code tcp_retries2} retransmissions
- * (about a quarter of an hour by default); {@code TCP_USER_TIMEOUT}, which would bound that, cannot be set from Java.
+ * <p><b>Liveness.</b> A peer that closes or whose process dies is detected immediately, because its kernel closes the
+ * connection. An unreachable host is detected by TCP keepalive within {@link #LIVENESS}, but only on an idle
+ * connection. With unacknowledged data in flight, Linux sends no keepalive probes and gives up only after
+ * {@code tcp_retries2} retransmissions, about 15 minutes by default. {@code TCP_USER_TIMEOUT} would bound that but
+ * cannot be set from Java.
  *
- * @param maxMessageBytes the longest message.
- * @param gathersBytes how much a sender gathers before it writes, or 0 if each message is written at once.
- * @param connectTimeoutNs how long a connect may take, and how long an accepted peer may take to introduce itself.
- * @param livenessNs within what time a vanished host is noticed.
- * @param noDelay whether TCP sends small segments at once.
- * @param sendBufferBytes the kernel's buffer for sending, 0 for the system's choice.
- * @param receiveBufferBytes the kernel's buffer for receiving, 0 for the system's choice.
- * @param backlog how many connects may wait to be accepted.
+ * @param maxMessageBytes the max message length.
+ * @param batchBytes the send batch size, or 0 to write each message immediately.
+ * @param connectTimeoutNs the timeout for a connect, and for an accepted peer's preface.
+ * @param livenessNs the max time to detect an unreachable host.
+ * @param noDelay TCP_NODELAY.
+ * @param sendBufferBytes SO_SNDBUF, or 0 for the system default.
+ * @param receiveBufferBytes SO_RCVBUF, or 0 for the system default.
+ * @param backlog the listen backlog.
  */
 public record SocketOptions(
         int maxMessageBytes,
-        int gathersBytes,
+        int batchBytes,
         long connectTimeoutNs,
         long livenessNs,
         boolean noDelay,
         int sendBufferBytes,
         int receiveBufferBytes,
         int backlog) {
-    /** The longest message. */
+    /** The max message length. */
     public static final Option<Integer> MAX_MESSAGE = Option.bytes(
-            "maxMessage", 1 << 20, 1, Framing.LONGEST_MESSAGE_BYTES, "longest message in bytes, the same at both ends");
+            "maxMessage",
+            1 << 20,
+            1,
+            Framing.MAX_MESSAGE_BYTES,
+            "max message length in bytes, equal on client and server");
 
-    /** How long connecting may take. */
+    /** The connect timeout. */
     public static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
             "connectTimeout",
             Duration.ofSeconds(5),
             Duration.ofMillis(1),
             Duration.ofMinutes(5),
-            "how long a connect may take, and an accepted peer's first bytes");
+            "timeout for a connect, and for an accepted peer's first bytes");
 
-    /** How long a message may stand still. */
+    /** The timeout for a stalled partial message. */
     public static final Option<Duration> MESSAGE_TIMEOUT = Option.duration(
             "messageTimeout",
             Duration.ofSeconds(30),
             Duration.ofMillis(100),
             Duration.ofHours(1),
-            "how long an accepted peer may take to end a message that it began, or for each further 64 KiB of it");
+            "timeout for an accepted peer to complete a partial message, or to send another 64 KiB of it");
 
-    /** How soon a vanished host is noticed. */
+    /** The max time to detect an unreachable host. */
     public static final Option<Duration> LIVENESS = Option.duration(
             "liveness",
             Duration.ofSeconds(10),
             Duration.ofSeconds(3),
             Duration.ofHours(1),
-            "within what time keep-alive probes find that a quiet peer's host has vanished, in whole seconds");
+            "max time for TCP keepalive to detect that an idle peer's host is unreachable, in whole seconds");
 
-    /** Nagle's algorithm off. */
+    /** TCP_NODELAY. */
     public static final Option<Boolean> NO_DELAY =
-            Option.flag("noDelay", true, "TCP_NODELAY: small messages leave at once");
+            Option.flag("noDelay", true, "TCP_NODELAY: disables Nagle's algorithm");
 
-    /** The kernel's buffer for sending. */
+    /** SO_SNDBUF. */
     public static final Option<Integer> SEND_BUFFER =
-            Option.bytes("sendBuffer", 0, 0, 1 << 30, "SO_SNDBUF in bytes, 0 for the system's choice");
+            Option.bytes("sendBuffer", 0, 0, 1 << 30, "SO_SNDBUF in bytes, 0 for the system default");
 
-    /** The kernel's buffer for receiving. */
+    /** SO_RCVBUF. */
     public static final Option<Integer> RECEIVE_BUFFER =
-            Option.bytes("receiveBuffer", 0, 0, 1 << 30, "SO_RCVBUF in bytes, 0 for the system's choice");
+            Option.bytes("receiveBuffer", 0, 0, 1 << 30, "SO_RCVBUF in bytes, 0 for the system default");
 
-    /** How many connects may wait. */
-    public static final Option<Integer> BACKLOG = Option.integer(
-            "backlog", 1024, 1, 65_535, "how many connects may wait to be accepted (net.core.somaxconn caps it)");
+    /** The listen backlog. */
+    public static final Option<Integer> BACKLOG =
+            Option.integer("backlog", 1024, 1, 65_535, "listen backlog, capped by net.core.somaxconn");
 
     private static final List<Option<?>> ALL = List.of(
             MAX_MESSAGE, CONNECT_TIMEOUT, MESSAGE_TIMEOUT, LIVENESS, NO_DELAY, SEND_BUFFER, RECEIVE_BUFFER, BACKLOG);
 
-    private static final int MOST_PROBES = 5;
+    private static final int MAX_KEEPALIVE_PROBES = 5;
 
-    /** A socket of either API, as far as setting options goes. */
+    /** The {@code setOption} method of a {@code Socket} or {@code SocketChannel}. */
     @FunctionalInterface
-    public interface Target {
-        /**
-         * Sets one option.
-         *
-         * @param option the option.
-         * @param value its value.
-         * @param <T> its type.
-         * @throws IOException if the socket refuses.
-         */
+    public interface SocketOptionSetter {
+        /** Sets a socket option. */
         <T> void set(SocketOption<T> option, T value) throws IOException;
     }
 
-    /**
-     * All of them.
-     *
-     * @return an unmodifiable list, in the order in which they are shown.
-     */
+    /** Returns all options in display order. */
     public static List<Option<?>> all() {
         return ALL;
     }
 
-    /**
-     * Reads the values.
-     *
-     * @param settings values for {@link #all()} and the common options.
-     * @return the values.
-     */
+    /** Reads the options from settings that include {@link #all()} and the common options. */
     public static SocketOptions of(final Settings settings) {
         return new SocketOptions(
                 settings.get(MAX_MESSAGE),
@@ -129,39 +118,33 @@ public record SocketOptions(
     }
 
     /**
-     * Sets what a connected socket needs; before it connects, so that the buffers count in TCP's window scale.
+     * Applies the options to a connection's socket. Call it before connecting, so that the buffer sizes affect TCP
+     * window scaling.
      *
-     * @param target the socket.
-     * @param supported the options it knows.
-     * @throws IOException if the socket refuses one.
+     * @param supported the options that the socket supports.
      */
-    public void applyTo(final Target target, final Set<SocketOption<?>> supported) throws IOException {
-        target.set(StandardSocketOptions.TCP_NODELAY, noDelay);
+    public void applyTo(final SocketOptionSetter setter, final Set<SocketOption<?>> supported) throws IOException {
+        setter.set(StandardSocketOptions.TCP_NODELAY, noDelay);
         if (sendBufferBytes > 0) {
-            target.set(StandardSocketOptions.SO_SNDBUF, sendBufferBytes);
+            setter.set(StandardSocketOptions.SO_SNDBUF, sendBufferBytes);
         }
-        applyReceiveBuffer(target);
-        target.set(StandardSocketOptions.SO_KEEPALIVE, true);
+        applyReceiveBuffer(setter);
+        setter.set(StandardSocketOptions.SO_KEEPALIVE, true);
         if (supported.contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
-            // First probe after idle seconds, then one each interval, lost after the last: together the liveness time.
+            // The idle time plus all probe intervals add up to the liveness time.
             final int seconds = (int) Duration.ofNanos(livenessNs).toSeconds();
-            final int interval = Math.max(1, seconds / (2 * MOST_PROBES));
-            final int probes = Math.min(MOST_PROBES, (seconds - 1) / interval);
-            target.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, interval);
-            target.set(ExtendedSocketOptions.TCP_KEEPCOUNT, probes);
-            target.set(ExtendedSocketOptions.TCP_KEEPIDLE, seconds - probes * interval);
+            final int interval = Math.max(1, seconds / (2 * MAX_KEEPALIVE_PROBES));
+            final int probes = Math.min(MAX_KEEPALIVE_PROBES, (seconds - 1) / interval);
+            setter.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, interval);
+            setter.set(ExtendedSocketOptions.TCP_KEEPCOUNT, probes);
+            setter.set(ExtendedSocketOptions.TCP_KEEPIDLE, seconds - probes * interval);
         }
     }
 
-    /**
-     * Sets the receive buffer only: on a listening socket, whose connections inherit it.
-     *
-     * @param target the socket.
-     * @throws IOException if the socket refuses.
-     */
-    public void applyReceiveBuffer(final Target target) throws IOException {
+    /** Sets only the receive buffer size, for a listening socket whose accepted sockets inherit it. */
+    public void applyReceiveBuffer(final SocketOptionSetter setter) throws IOException {
         if (receiveBufferBytes > 0) {
-            target.set(StandardSocketOptions.SO_RCVBUF, receiveBufferBytes);
+            setter.set(StandardSocketOptions.SO_RCVBUF, receiveBufferBytes);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** What the transports over TCP sockets share: their options, and what goes wrong at an address, in words. */
+/** Options and error handling shared by the socket transports. */
 @NullMarked
 package io.fizeau.transports.socket;
 

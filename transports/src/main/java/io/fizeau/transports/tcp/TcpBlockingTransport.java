@@ -3,27 +3,26 @@ package io.fizeau.transports.tcp;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.transports.blocking.BlockingStack;
-import io.fizeau.transports.blocking.InetSockets;
+import io.fizeau.transports.blocking.SocketDecorator;
 import io.fizeau.transports.blocking.ThreadKind;
 import io.fizeau.transports.loop.BaseTransport;
 import io.fizeau.transports.socket.SocketOptions;
 import java.util.List;
 
 /**
- * TCP over the streams of {@code java.net.Socket}, as a book would write it. The listening end runs a thread for each
- * connection. The connecting end is polled by the caller, who waits in the read, so that a closed loop is a write and a read on
- * one thread; with {@code driving=own} it runs a thread for each connection too. What callbacks
- * gather on such a thread is flushed when those of one read are done. See {@link SocketOptions} for how soon a
- * vanished host is noticed.
+ * Textbook TCP over {@code java.net.Socket} streams. The server runs one thread per connection. The client is
+ * caller-driven and blocks in the read, so a closed loop is a write and a read on one thread; with
+ * {@code threading=internal} it also runs one thread per connection. Batched sends from callbacks on such a thread are
+ * flushed after the callbacks of each read. See {@link SocketOptions} for dead peer detection.
  *
- * <p>A peer that does not read makes {@code send} wait. Two ends that only send wait for each other, until one closes.
+ * <p>{@code send} blocks if the peer does not read. If both sides only send, they block each other until one closes.
  */
 public final class TcpBlockingTransport extends BaseTransport {
     /** For the service loader. */
@@ -31,7 +30,7 @@ public final class TcpBlockingTransport extends BaseTransport {
         super(
                 "tcp-blocking",
                 "TCP over java.net.Socket streams, a thread per connection",
-                joined(List.of(BlockingStack.READ_TIMEOUT, ThreadKind.THREADS), SocketOptions.all()));
+                concatOptions(List.of(BlockingStack.READ_TIMEOUT, ThreadKind.THREADS), SocketOptions.all()));
     }
 
     @Override
@@ -42,8 +41,8 @@ public final class TcpBlockingTransport extends BaseTransport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return BlockingStack.DRIVING;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return BlockingStack.THREADING;
     }
 
     @Override
@@ -58,7 +57,6 @@ public final class TcpBlockingTransport extends BaseTransport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return BlockingStack.overTcp(name(), settings, InetSockets.Wrapping.PLAIN)
-                .open(context);
+        return BlockingStack.overTcp(name(), settings, SocketDecorator.PLAIN).open(context);
     }
 }

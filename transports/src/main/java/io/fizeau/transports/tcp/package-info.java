@@ -1,4 +1,4 @@
-/** {@code tcp-nio} and {@code tcp-blocking}: TCP with one thread for all connections, or one for each. */
+/** The {@code tcp-nio} (event loop) and {@code tcp-blocking} (thread per connection) transports. */
 @NullMarked
 package io.fizeau.transports.tcp;
 

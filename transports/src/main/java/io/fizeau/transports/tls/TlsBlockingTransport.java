@@ -3,30 +3,29 @@ package io.fizeau.transports.tls;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.transports.blocking.BlockingStack;
 import io.fizeau.transports.blocking.BlockingStream;
-import io.fizeau.transports.blocking.InetSockets;
+import io.fizeau.transports.blocking.SocketDecorator;
 import io.fizeau.transports.blocking.SocketStream;
 import io.fizeau.transports.blocking.ThreadKind;
 import io.fizeau.transports.loop.BaseTransport;
 import io.fizeau.transports.socket.SocketOptions;
-import io.fizeau.transports.tls.TlsStream.WatchedSocket;
 import io.fizeau.transports.tls.engine.TlsContexts;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * TLS 1.3 over the streams of {@code SSLSocket}, as a book would write it: the threads, the waits and the framing of
- * {@code tcp-blocking}. A handshake is done by the thread that will deliver: the caller of {@code connect}, or the connection's own.
+ * Textbook TLS 1.3 over {@code SSLSocket} streams, with the threading and framing of {@code tcp-blocking}. The
+ * handshake runs on the receiving thread: the caller of {@code connect}, or the connection's own thread.
  *
- * <p>Stateless and thread-safe, as every transport.
+ * <p>Stateless and thread-safe.
  */
 public final class TlsBlockingTransport extends BaseTransport {
     /** For the service loader. */
@@ -34,7 +33,7 @@ public final class TlsBlockingTransport extends BaseTransport {
         super(
                 "tls-blocking",
                 "TLS 1.3 over javax.net.ssl.SSLSocket streams, a thread per connection",
-                joined(
+                concatOptions(
                         List.of(BlockingStack.READ_TIMEOUT, ThreadKind.THREADS),
                         TlsContexts.options(),
                         SocketOptions.all()));
@@ -59,8 +58,8 @@ public final class TlsBlockingTransport extends BaseTransport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return BlockingStack.DRIVING;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return BlockingStack.THREADING;
     }
 
     @Override
@@ -72,14 +71,14 @@ public final class TlsBlockingTransport extends BaseTransport {
     public Node open(final Settings settings, final NodeContext context) {
         final TlsContexts contexts = TlsContexts.of(settings);
         final long connectTimeoutNs = SocketOptions.of(settings).connectTimeoutNs();
-        return BlockingStack.overTcp(name(), settings, new TlsWrapping(contexts, connectTimeoutNs))
+        return BlockingStack.overTcp(name(), settings, new TlsSocketWrapper(contexts, connectTimeoutNs))
                 .open(context);
     }
 
-    private record TlsWrapping(TlsContexts contexts, long connectTimeoutNs) implements InetSockets.Wrapping {
+    private record TlsSocketWrapper(TlsContexts contexts, long connectTimeoutNs) implements SocketDecorator {
         @Override
         public Socket newSocket() {
-            return new WatchedSocket();
+            return new MonitoredSocket();
         }
 
         @Override

@@ -1,37 +1,37 @@
 package io.fizeau.transports.tls;
 
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.framing.StreamFraming.LengthPrefix;
+import io.fizeau.transports.framing.LengthPrefixFraming;
 import io.fizeau.transports.loop.BaseTransport;
 import io.fizeau.transports.nio.NioStack;
-import io.fizeau.transports.nio.NioStack.Wait;
+import io.fizeau.transports.nio.NioWaitStrategy;
 import io.fizeau.transports.socket.SocketOptions;
-import io.fizeau.transports.tls.engine.TlsChannels;
+import io.fizeau.transports.tls.engine.TlsChannelFactory;
 import io.fizeau.transports.tls.engine.TlsContexts;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * TLS 1.3 by {@code SSLEngine} over the loop of {@code tcp-nio}: the same sockets, the same framing, the same threads, and between
- * them what the engine makes of the bytes. Handshakes are computed on the thread that drives.
+ * TLS 1.3 with {@code SSLEngine} on top of the sockets, framing and event loop of {@code tcp-nio}. Handshakes run on
+ * the polling thread.
  *
- * <p>Stateless and thread-safe, as every transport.
+ * <p>Stateless and thread-safe.
  */
 public final class TlsNioTransport extends BaseTransport {
     /** For the service loader. */
     public TlsNioTransport() {
         super(
                 "tls-nio",
-                "TLS 1.3 by SSLEngine over the loop of tcp-nio",
-                joined(List.of(Wait.OPTION), TlsContexts.options(), SocketOptions.all()));
+                "TLS 1.3 with SSLEngine on the event loop of tcp-nio",
+                concatOptions(List.of(NioWaitStrategy.OPTION), TlsContexts.options(), SocketOptions.all()));
     }
 
     @Override
@@ -48,7 +48,10 @@ public final class TlsNioTransport extends BaseTransport {
     public Guarantees guarantees(final Settings settings) {
         final SocketOptions options = SocketOptions.of(settings);
         return NioStack.guarantees(
-                        options.maxMessageBytes(), options.livenessNs(), settings.get(Wait.OPTION), drivingOf(settings))
+                        options.maxMessageBytes(),
+                        options.livenessNs(),
+                        settings.get(NioWaitStrategy.OPTION),
+                        threadingModeOf(settings))
                 .with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED, Guarantee.CROSSES_HOSTS, Guarantee.ALLOCATES);
     }
 
@@ -60,9 +63,11 @@ public final class TlsNioTransport extends BaseTransport {
     @Override
     public Node open(final Settings settings, final NodeContext context) {
         final SocketOptions options = SocketOptions.of(settings);
-        final Driving driving = drivingOf(settings);
-        final TlsChannels channels = new TlsChannels(TlsContexts.of(settings), driving == Driving.CALLER);
-        final LengthPrefix framing = new LengthPrefix(options.maxMessageBytes(), options.gathersBytes());
-        return NioStack.overTcp(name(), settings, driving, channels, framing).open(settings, context);
+        final ThreadingMode threadingMode = threadingModeOf(settings);
+        final TlsChannelFactory channels =
+                new TlsChannelFactory(TlsContexts.of(settings), threadingMode == ThreadingMode.CALLER);
+        final LengthPrefixFraming framing = new LengthPrefixFraming(options.maxMessageBytes(), options.batchBytes());
+        return NioStack.overTcp(name(), settings, threadingMode, channels, framing)
+                .open(settings, context);
     }
 }

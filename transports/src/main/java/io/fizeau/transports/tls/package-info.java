@@ -1,4 +1,4 @@
-/** Transports over TLS 1.3: the peer verified, every byte sealed. */
+/** Authenticated and encrypted transports over TLS 1.3. */
 @NullMarked
 package io.fizeau.transports.tls;
 

@@ -4,28 +4,28 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.datagram.session.ArqCounters;
-import io.fizeau.transports.datagram.session.DatagramSender;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
 import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.MechanismKind;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
-import io.fizeau.transports.datagram.session.Memory;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.ProtocolContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.Wire;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Plain UDP: the handshake and the checksum of the reliability protocols, and none of their reliability. */
+/** Plain UDP with the handshake and checksum of the ARQ transports, but no reliability. */
 public final class UdpTransport extends DatagramTransport {
     /** For the service loader. */
     public UdpTransport() {
-        super("udp", "UDP without repair: one message is one datagram, which may be lost, repeated or late");
+        super("udp", "unreliable UDP: one datagram per message, which may be lost, duplicated or reordered");
     }
 
     @Override
-    protected MechanismKind kind(final Settings settings) {
-        return Plain.withDefaults();
+    protected ReliabilityProtocolFactory protocolFactory(final Settings settings) {
+        return UnreliableProtocolFactory.withDefaults();
     }
 
     @Override
@@ -34,82 +34,78 @@ public final class UdpTransport extends DatagramTransport {
     }
 
     /**
-     * No mechanism: the baseline that others are measured against. A message is the body of one datagram of the type {@link #DATA}, and
-     * there is nothing else. It may be lost, come twice, or come late; what is never delivered is an altered one, because the header has a
-     * checksum.
+     * The baseline protocol without reliability. Each message is the payload of one {@link #DATA} datagram. It may be
+     * lost, duplicated or reordered; the header checksum prevents delivery of corrupt messages.
      */
-    public static final class Plain implements MechanismKind {
-        /** The type of a datagram that is a message; flags are 0. */
-        public static final byte DATA = Wire.FIRST_OF_MECHANISM;
+    public static final class UnreliableProtocolFactory implements ReliabilityProtocolFactory {
+        /** The datagram type of a message. Its flags are 0. */
+        public static final byte DATA = DatagramHeaderCodec.MIN_PROTOCOL_TYPE;
 
-        private Plain() {}
+        private UnreliableProtocolFactory() {}
 
-        /**
-         * The only one: it has no options.
-         *
-         * @return the kind.
-         */
-        public static Plain withDefaults() {
-            return new Plain();
+        /** Returns an instance. The protocol has no options. */
+        public static UnreliableProtocolFactory withDefaults() {
+            return new UnreliableProtocolFactory();
         }
 
         @Override
-        public byte protocol() {
+        public byte protocolId() {
             return 1;
         }
 
         @Override
         public int overheadBytes() {
-            return Wire.HEADER_BYTES;
+            return DatagramHeaderCodec.HEADER_BYTES;
         }
 
         @Override
-        public boolean fragments() {
+        public boolean supportsFragmentation() {
             return false;
         }
 
         @Override
-        public ReliabilityProtocol create(final MechanismContext context) {
-            return new PlainMechanism(context);
+        public ReliabilityProtocol create(final ProtocolEnvironment context) {
+            return new UnreliableProtocol(context);
         }
 
-        /** One end without a mechanism. Keeps what the user does not take at once, as many messages as the window has datagrams. */
-        private static final class PlainMechanism implements ReliabilityProtocol {
-            private final DatagramSender carrier;
+        /** One endpoint of the protocol. Queues up to one window of messages that the handler has not consumed. */
+        private static final class UnreliableProtocol implements ReliabilityProtocol {
+            private final ProtocolContext sender;
             private final ArqCounters counters;
             private final DatagramTrace trace;
             private final int maxMessageBytes;
             private final int capacity;
-            private final Memory out;
-            private final UnsafeBuffer kept = new UnsafeBuffer(new byte[0]); // made when it is needed first
-            private final int[] keptBytes;
-            private int oldest;
-            private int count;
-            private long accepted;
-            private long delivered;
+            private final DatagramBuffer out;
+            private final UnsafeBuffer queueBuffer = new UnsafeBuffer(new byte[0]); // allocated lazily
+            private final int[] queuedLengths;
+            private int head;
+            private int queuedCount;
+            private long acceptedCount;
+            private long deliveredCount;
 
-            PlainMechanism(final MechanismContext context) {
-                final MechanismSettings settings = context.settings();
-                this.carrier = context.carrier();
+            UnreliableProtocol(final ProtocolEnvironment context) {
+                final ProtocolSettings settings = context.settings();
+                this.sender = context.sender();
                 this.counters = context.counters();
                 this.trace = context.trace();
                 this.maxMessageBytes = settings.maxMessageBytes();
                 this.capacity = Math.max(1, settings.windowDatagrams());
-                this.keptBytes = new int[capacity];
-                final int longestBytes = Wire.HEADER_BYTES + maxMessageBytes;
-                this.out = settings.memory(longestBytes);
+                this.queuedLengths = new int[capacity];
+                final int maxDatagramBytes = DatagramHeaderCodec.HEADER_BYTES + maxMessageBytes;
+                this.out = settings.allocate(maxDatagramBytes);
             }
 
             @Override
             public SendStatus offer(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-                out.view().putBytes(Wire.HEADER_BYTES, buffer, offset, length);
-                if (!carrier.send(Plain.DATA, 0, out, 0, Wire.HEADER_BYTES + length)) {
+                out.view().putBytes(DatagramHeaderCodec.HEADER_BYTES, buffer, offset, length);
+                if (!sender.send(
+                        UnreliableProtocolFactory.DATA, 0, out, 0, DatagramHeaderCodec.HEADER_BYTES + length)) {
                     return SendStatus.BACK_PRESSURED;
                 }
                 counters.sent++;
-                trace.record(nowNs, Event.ACCEPTED, accepted, accepted, (int) accepted);
-                trace.record(nowNs, Event.SENT, accepted, accepted, length);
-                accepted++;
+                trace.record(nowNs, DatagramTraceEvent.ACCEPTED, acceptedCount, acceptedCount, (int) acceptedCount);
+                trace.record(nowNs, DatagramTraceEvent.SENT, acceptedCount, acceptedCount, length);
+                acceptedCount++;
                 return SendStatus.ACCEPTED;
             }
 
@@ -120,60 +116,61 @@ public final class UdpTransport extends DatagramTransport {
 
             @Override
             public boolean onDatagram(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-                final int message = offset + Wire.HEADER_BYTES;
-                final int bytes = length - Wire.HEADER_BYTES;
-                if (Wire.type(buffer, offset) != Plain.DATA
-                        || Wire.flags(buffer, offset) != 0
-                        || bytes > maxMessageBytes) {
+                final int messageOffset = offset + DatagramHeaderCodec.HEADER_BYTES;
+                final int messageLength = length - DatagramHeaderCodec.HEADER_BYTES;
+                if (DatagramHeaderCodec.type(buffer, offset) != UnreliableProtocolFactory.DATA
+                        || DatagramHeaderCodec.flags(buffer, offset) != 0
+                        || messageLength > maxMessageBytes) {
                     return false;
                 }
-                if (count == capacity) {
-                    counters.beyondWindow++;
+                if (queuedCount == capacity) {
+                    counters.outOfWindow++;
                     return true;
                 }
                 counters.received++;
-                trace.record(nowNs, Event.RECEIVED, -1, -1, bytes);
-                if (count > 0 || !handOver(buffer, message, bytes, nowNs)) {
-                    keep(buffer, message, bytes);
+                trace.record(nowNs, DatagramTraceEvent.RECEIVED, -1, -1, messageLength);
+                if (queuedCount > 0 || !tryDeliver(buffer, messageOffset, messageLength, nowNs)) {
+                    enqueue(buffer, messageOffset, messageLength);
                 }
                 return true;
             }
 
             @Override
             public void deliver(final long nowNs) {
-                while (count > 0 && handOver(kept, oldest * maxMessageBytes, keptBytes[oldest], nowNs)) {
-                    oldest = (oldest + 1) % capacity;
-                    count--;
+                while (queuedCount > 0 && tryDeliver(queueBuffer, head * maxMessageBytes, queuedLengths[head], nowNs)) {
+                    head = (head + 1) % capacity;
+                    queuedCount--;
                 }
             }
 
-            private boolean handOver(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-                if (!carrier.deliver(buffer, offset, length)) {
+            private boolean tryDeliver(
+                    final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+                if (!sender.deliver(buffer, offset, length)) {
                     return false;
                 }
-                trace.record(nowNs, Event.DELIVERED, delivered, -1, length);
-                delivered++;
+                trace.record(nowNs, DatagramTraceEvent.DELIVERED, deliveredCount, -1, length);
+                deliveredCount++;
                 return true;
             }
 
-            private void keep(final DirectBuffer buffer, final int offset, final int length) {
-                if (kept.capacity() == 0) {
-                    kept.wrap(new byte[Math.multiplyExact(capacity, maxMessageBytes)]);
+            private void enqueue(final DirectBuffer buffer, final int offset, final int length) {
+                if (queueBuffer.capacity() == 0) {
+                    queueBuffer.wrap(new byte[Math.multiplyExact(capacity, maxMessageBytes)]);
                 }
-                final int at = (oldest + count) % capacity;
-                kept.putBytes(at * maxMessageBytes, buffer, offset, length);
-                keptBytes[at] = length;
-                count++;
+                final int index = (head + queuedCount) % capacity;
+                queueBuffer.putBytes(index * maxMessageBytes, buffer, offset, length);
+                queuedLengths[index] = length;
+                queuedCount++;
             }
 
             @Override
             public boolean hasUndelivered() {
-                return count > 0;
+                return queuedCount > 0;
             }
 
             @Override
-            public void onTime(final long nowNs) {
-                // Nothing is ever due.
+            public void onTimer(final long nowNs) {
+                // No timers.
             }
 
             @Override

@@ -1,4 +1,4 @@
-/** {@code udp}: each message is one datagram, which may be lost, doubled or late. */
+/** The {@code udp} transport: one datagram per message, which may be lost, duplicated or reordered. */
 @NullMarked
 package io.fizeau.transports.udp;
 

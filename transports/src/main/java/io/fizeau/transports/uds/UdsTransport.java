@@ -7,19 +7,19 @@ import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.transports.blocking.BlockingStack;
+import io.fizeau.transports.blocking.BlockingThreadConfig;
 import io.fizeau.transports.blocking.ThreadKind;
-import io.fizeau.transports.blocking.ThreadKind.BlockingThreads;
-import io.fizeau.transports.framing.StreamFraming.LengthPrefix;
+import io.fizeau.transports.framing.LengthPrefixFraming;
 import io.fizeau.transports.loop.BaseTransport;
-import io.fizeau.transports.nio.ConnectionChannel.ChannelFactory;
+import io.fizeau.transports.nio.ChannelFactory;
 import io.fizeau.transports.nio.NioStack;
-import io.fizeau.transports.nio.NioStack.Wait;
+import io.fizeau.transports.nio.NioWaitStrategy;
 import io.fizeau.transports.socket.SocketOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,32 +28,28 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Unix domain sockets over {@code SocketChannel}: what {@code tcp-nio} is, between the processes of one host and of one user, without
- * the network's code below it.
+ * Unix domain sockets over {@code SocketChannel}: the equivalent of {@code tcp-nio} between processes of one user on
+ * one host, without the TCP/IP stack.
  *
- * <p>A listener's socket file can be used by its owner alone and goes with the listener. One that a killed process has left is
- * replaced; whatever else is in the way is refused. Driving, sending and gathering are as in {@code tcp-nio}, and with
- * {@code wait=block} as in {@code tcp-blocking}.
+ * <p>The socket file is accessible only to its owner and is removed with the listener. A stale one is replaced; any
+ * other existing file is an error. Threading and batching work as in {@code tcp-nio}, or as in {@code tcp-blocking}
+ * with {@code wait=block}.
  */
 public final class UdsTransport extends BaseTransport {
-    /** The kernel tells of a peer's end at once; this is what a busy host may need to hand it on. */
+    /** The kernel reports a peer's death immediately. This allows for scheduling delay on a busy host. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A connect that finds the queue full fails at once, where TCP would try again: so the queue is as long as systems allow. */
+    /** Unlike TCP, a connect fails immediately if the backlog is full, so the default is the usual system maximum. */
     private static final Option<Integer> BACKLOG = Option.integer(
-            "backlog",
-            4096,
-            1,
-            65_535,
-            "how many connects may wait to be accepted, more are refused (net.core.somaxconn caps it)");
+            "backlog", 4096, 1, 65_535, "listen backlog, capped by net.core.somaxconn; excess connects are refused");
 
     /** For the service loader. */
     public UdsTransport() {
         super(
                 "uds",
-                "Unix domain sockets, one thread for many connections, or one for each",
+                "Unix domain sockets, with an event loop or a thread per connection",
                 List.of(
-                        UnixWait.OPTION,
+                        UdsWaitStrategy.OPTION,
                         BlockingStack.READ_TIMEOUT,
                         ThreadKind.THREADS,
                         SocketOptions.MAX_MESSAGE,
@@ -71,13 +67,13 @@ public final class UdsTransport extends BaseTransport {
         return NioStack.guarantees(
                 settings.get(SocketOptions.MAX_MESSAGE),
                 LIVENESS_NS,
-                settings.get(UnixWait.OPTION).ofLoop,
-                drivingOf(settings));
+                settings.get(UdsWaitStrategy.OPTION).nioWaitStrategy,
+                threadingModeOf(settings));
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return isBlocking(settings) ? BlockingStack.DRIVING : DrivingSupport.BOTH;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return isBlocking(settings) ? BlockingStack.THREADING : ThreadingSupport.BOTH;
     }
 
     @Override
@@ -85,17 +81,17 @@ public final class UdsTransport extends BaseTransport {
         return settings.get(ThreadKind.THREADS).availability();
     }
 
-    /** A name in the folder for temporary files that nothing has. */
+    /** Returns an unused path in the temporary directory. */
     @Override
     public Address loopbackAddress(final Settings settings) {
         try {
-            final Path free = Files.createTempFile("fizeau-", ".sock");
-            Files.delete(free);
-            return new LocalPath(free.toString());
+            final Path unusedPath = Files.createTempFile("fizeau-", ".sock");
+            Files.delete(unusedPath);
+            return new LocalPath(unusedPath.toString());
         } catch (final IOException e) {
             throw TransportException.badRequest(
-                    "cannot make a file in the folder for temporary files: " + e.getMessage()
-                            + "; make room, or set java.io.tmpdir",
+                    "cannot create a file in the temporary directory: " + e.getMessage()
+                            + "; free some space, or set java.io.tmpdir",
                     e);
         }
     }
@@ -109,7 +105,7 @@ public final class UdsTransport extends BaseTransport {
     public Node open(final Settings settings, final NodeContext context) {
         final UnixFamily family = new UnixFamily(settings.get(SocketOptions.SEND_BUFFER), settings.get(BACKLOG));
         final int maxMessageBytes = settings.get(SocketOptions.MAX_MESSAGE);
-        final int gathersBytes = CommonOptions.batchBytes(settings);
+        final int batchBytes = CommonOptions.batchBytes(settings);
         final long connectTimeoutNs =
                 settings.get(SocketOptions.CONNECT_TIMEOUT).toNanos();
         final long messageTimeoutNs =
@@ -118,9 +114,9 @@ public final class UdsTransport extends BaseTransport {
             return new BlockingStack(
                             name(),
                             new UnixSockets(family, connectTimeoutNs, BlockingStack.readTimeoutMs(settings)),
-                            BlockingThreads.of(settings),
+                            BlockingThreadConfig.of(settings),
                             maxMessageBytes,
-                            gathersBytes,
+                            batchBytes,
                             connectTimeoutNs,
                             messageTimeoutNs)
                     .open(context);
@@ -129,43 +125,43 @@ public final class UdsTransport extends BaseTransport {
                 name(),
                 family,
                 ChannelFactory.PLAIN,
-                new LengthPrefix(maxMessageBytes, gathersBytes),
-                settings.get(UnixWait.OPTION).ofLoop,
-                drivingOf(settings),
+                new LengthPrefixFraming(maxMessageBytes, batchBytes),
+                settings.get(UdsWaitStrategy.OPTION).nioWaitStrategy,
+                threadingModeOf(settings),
                 maxMessageBytes,
-                gathersBytes,
+                batchBytes,
                 connectTimeoutNs,
                 messageTimeoutNs);
         return stack.open(settings, context);
     }
 
     private static boolean isBlocking(final Settings settings) {
-        return settings.get(UnixWait.OPTION) == UnixWait.BLOCK;
+        return settings.get(UdsWaitStrategy.OPTION) == UdsWaitStrategy.BLOCK;
     }
 
-    /** How a node over Unix domain sockets looks for messages. */
-    private enum UnixWait {
-        /** As {@link Wait#READ}. */
-        READ(Wait.READ),
-        /** As {@link Wait#SELECT_NOW}. */
-        SELECT_NOW(Wait.SELECT_NOW),
-        /** As {@link Wait#SELECT}. */
-        SELECT(Wait.SELECT),
-        /** Each connection sleeps in a read of its own: by the caller who polls it, or on a thread of its own. */
-        BLOCK(Wait.SELECT);
+    /** The way a Unix domain socket node waits for input. */
+    private enum UdsWaitStrategy {
+        /** As {@link NioWaitStrategy#READ}. */
+        READ(NioWaitStrategy.READ),
+        /** As {@link NioWaitStrategy#SELECT_NOW}. */
+        SELECT_NOW(NioWaitStrategy.SELECT_NOW),
+        /** As {@link NioWaitStrategy#SELECT}. */
+        SELECT(NioWaitStrategy.SELECT),
+        /** Blocking reads per connection, on the caller's thread or an internal one. */
+        BLOCK(NioWaitStrategy.SELECT);
 
-        static final Option<UnixWait> OPTION = Option.choice(
+        static final Option<UdsWaitStrategy> OPTION = Option.choice(
                 "wait",
-                UnixWait.class,
+                UdsWaitStrategy.class,
                 READ,
-                "one thread for all connections, which spins on the read itself, spins on the selector, or sleeps in it; or block:"
-                        + " a thread for each, which sleeps in its read");
+                "one thread for all connections that spins on read, spins on selectNow or blocks in select; or block:"
+                        + " a thread per connection that blocks in read");
 
-        /** The same for a node that is one loop; of no meaning for {@link #BLOCK}. */
-        private final Wait ofLoop;
+        /** The corresponding NIO strategy. Unused for {@link #BLOCK}. */
+        private final NioWaitStrategy nioWaitStrategy;
 
-        UnixWait(final Wait ofLoop) {
-            this.ofLoop = ofLoop;
+        UdsWaitStrategy(final NioWaitStrategy nioWaitStrategy) {
+            this.nioWaitStrategy = nioWaitStrategy;
         }
     }
 }

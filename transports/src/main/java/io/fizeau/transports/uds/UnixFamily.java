@@ -3,9 +3,9 @@ package io.fizeau.transports.uds;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.LocalPath;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.nio.BoundSocket;
 import io.fizeau.transports.nio.SocketFamily;
-import io.fizeau.transports.nio.SocketFamily.BoundSocket;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
 import io.fizeau.transports.socket.SocketFile;
 import java.io.IOException;
@@ -20,13 +20,13 @@ import java.nio.file.attribute.UserPrincipal;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Unix domain sockets at paths.
+ * Unix domain sockets addressed by path.
  *
- * @param sendBufferBytes how much the kernel holds for a peer that does not read, 0 for the system's choice.
- * @param backlog how many connects may wait to be accepted.
+ * @param sendBufferBytes SO_SNDBUF, or 0 for the system default.
+ * @param backlog the listen backlog.
  */
 record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
-    private static final Path THIS_PROCESS = Path.of("/proc/self");
+    private static final Path PROC_SELF = Path.of("/proc/self");
 
     @Override
     public SocketAddress resolve(final Address address) {
@@ -45,13 +45,13 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
                 throw e;
             }
         } catch (final IOException e) {
-            throw SocketErrors.failed("open a socket at " + path, e);
+            throw SocketErrors.operationFailed("open a socket at " + path, e);
         }
     }
 
     @Override
     public SocketChannel open() throws IOException {
-        return SocketFamily.setUp(SocketChannel.open(StandardProtocolFamily.UNIX), this::configure);
+        return SocketFamily.initialize(SocketChannel.open(StandardProtocolFamily.UNIX), this::configure);
     }
 
     @Override
@@ -61,32 +61,30 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
         }
     }
 
-    /** A connecting socket has no path of its own: its peer is known by where it came in. */
+    /** Returns the listener's address, because a client socket has no path. */
     @Override
-    public Address peerOf(final SocketChannel accepted, final Address listening) {
-        return listening;
+    public Address remoteAddressOf(final SocketChannel accepted, final Address listenAddress) {
+        return listenAddress;
     }
 
-    /** Connects to nobody by accident; but who listens must be this user, or root. */
+    /** Returns false, as Unix domain sockets cannot self-connect. Also verifies the server's user. */
     @Override
-    public boolean metNobody(final SocketChannel connected) throws IOException {
-        requireOwn(connected);
+    public boolean isSelfConnected(final SocketChannel connected) throws IOException {
+        requireTrustedPeerUser(connected);
         return false;
     }
 
     /**
-     * Refuses who listens as another user.
+     * Checks with SO_PEERCRED that the server runs as this user or as root.
      *
-     * @param connected a channel that has been connected.
-     * @throws PeerRefusedException if it is another user's, and not root's.
-     * @throws IOException if it has closed again.
+     * @throws PeerRejectedException if it does not.
+     * @throws IOException if the channel is closed.
      */
-    static void requireOwn(final SocketChannel connected) throws IOException {
-        final UserPrincipal listening =
+    static void requireTrustedPeerUser(final SocketChannel connected) throws IOException {
+        final UserPrincipal peerUser =
                 connected.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
-        if (!listening.equals(Files.getOwner(THIS_PROCESS))
-                && !listening.getName().equals("root")) {
-            throw new PeerRefusedException("the process that listens there is of the user " + listening.getName());
+        if (!peerUser.equals(Files.getOwner(PROC_SELF)) && !peerUser.getName().equals("root")) {
+            throw new PeerRejectedException("the listening process belongs to user " + peerUser.getName());
         }
     }
 

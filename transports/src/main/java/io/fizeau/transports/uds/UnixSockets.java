@@ -1,13 +1,13 @@
 package io.fizeau.transports.uds;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.transports.blocking.BlockingAcceptor;
 import io.fizeau.transports.blocking.BlockingSockets;
-import io.fizeau.transports.blocking.BlockingSockets.Acceptor;
 import io.fizeau.transports.blocking.BlockingStream;
-import io.fizeau.transports.blocking.BlockingStream.Deadline;
+import io.fizeau.transports.blocking.CloseDeadline;
 import io.fizeau.transports.framing.FrameWriter;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.nio.SocketFamily.BoundSocket;
+import io.fizeau.transports.nio.BoundSocket;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,73 +23,73 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unix domain sockets that block.
+ * Blocking Unix domain sockets.
  *
- * @param family the sockets.
- * @param connectTimeoutNs how long a connect may wait for room in the listener's queue.
- * @param readTimeoutMs how long a read waits where its wait is bounded, in milliseconds; 0 for without end.
+ * @param family the socket family.
+ * @param connectTimeoutNs how long a connect may wait for space in the listen backlog.
+ * @param readTimeoutMs the timeout for reads that have one, or 0 for none.
  */
 record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) implements BlockingSockets {
     @Override
-    public Acceptor listen(final Address address) {
-        final BoundSocket bound = family.bind(address);
+    public BlockingAcceptor listen(final Address address) {
+        final BoundSocket boundSocket = family.bind(address);
         try {
-            return new UnixAcceptor(bound);
+            return new UnixAcceptor(boundSocket);
         } catch (final IOException e) {
-            try (bound) {
-                throw SocketErrors.failed("listen at " + address.text(), e);
-            } catch (final IOException again) {
-                throw SocketErrors.failed("close a listener at " + address.text(), again);
+            try (boundSocket) {
+                throw SocketErrors.operationFailed("listen at " + address.text(), e);
+            } catch (final IOException closeFailure) {
+                throw SocketErrors.operationFailed("close a listener at " + address.text(), closeFailure);
             }
         }
     }
 
     @Override
-    public BlockingStream open(final Address address, final boolean isWaitBounded) {
+    public BlockingStream open(final Address address, final boolean hasReadTimeout) {
         final SocketAddress target = family.resolve(address);
         try {
             final SocketChannel channel = family.open();
             try {
-                return new UnixStream(channel, address, target, isWaitBounded && readTimeoutMs > 0);
+                return new UnixStream(channel, address, target, hasReadTimeout && readTimeoutMs > 0);
             } catch (final IOException | RuntimeException e) {
                 channel.close();
                 throw e;
             }
         } catch (final IOException e) {
-            throw SocketErrors.failed("open a socket to " + address.text(), e);
+            throw SocketErrors.operationFailed("open a socket to " + address.text(), e);
         }
     }
 
-    /** A listening socket. A channel cannot be told how long to wait for a peer, so a selector waits. */
-    private final class UnixAcceptor implements Acceptor {
-        private final BoundSocket bound;
+    /** A listening socket. It waits in a selector, because a channel's accept has no timeout. */
+    private final class UnixAcceptor implements BlockingAcceptor {
+        private final BoundSocket boundSocket;
         private final Selector selector;
         private final AtomicBoolean isClosed = new AtomicBoolean();
 
-        UnixAcceptor(final BoundSocket bound) throws IOException {
-            this.bound = bound;
-            bound.channel().configureBlocking(false);
+        UnixAcceptor(final BoundSocket boundSocket) throws IOException {
+            this.boundSocket = boundSocket;
+            boundSocket.channel().configureBlocking(false);
             selector = Selector.open();
-            bound.channel().register(selector, SelectionKey.OP_ACCEPT);
+            boundSocket.channel().register(selector, SelectionKey.OP_ACCEPT);
         }
 
         @Override
         public Address address() {
-            return bound.address();
+            return boundSocket.address();
         }
 
         @Override
         public @Nullable BlockingStream accept(final int timeoutMs) throws IOException {
-            SocketChannel peer = bound.channel().accept();
+            SocketChannel peer = boundSocket.channel().accept();
             if (peer == null) {
                 try {
                     selector.select(key -> {}, timeoutMs);
                 } catch (final ClosedSelectorException e) {
                     throw new AsynchronousCloseException();
                 }
-                peer = bound.channel().accept();
+                peer = boundSocket.channel().accept();
             }
-            return peer == null ? null : new UnixStream(peer, bound.address(), null, false);
+            return peer == null ? null : new UnixStream(peer, boundSocket.address(), null, false);
         }
 
         @Override
@@ -101,49 +101,49 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
         public void close() throws IOException {
             if (isClosed.compareAndSet(false, true)) {
                 try (selector) {
-                    bound.close();
+                    boundSocket.close();
                 }
             }
         }
     }
 
     /**
-     * A Unix domain socket. A read without end is the channel's own; one whose wait is bounded waits in a selector, because a channel
-     * cannot be told how long to wait, and then the channel does not block, and a write waits in another selector.
+     * A Unix domain socket stream. Without a read timeout it uses a blocking channel. With one, the channel is
+     * non-blocking and reads and writes wait in separate selectors, because channel reads have no timeout.
      */
     private final class UnixStream implements BlockingStream {
         private final SocketChannel channel;
         private final Address remote;
         private final @Nullable SocketAddress target;
-        private final @Nullable Selector readable;
-        private volatile @Nullable Selector writable; // by the sending thread
+        private final @Nullable Selector readSelector;
+        private volatile @Nullable Selector writeSelector; // written by the sending thread
 
-        /** With a target if it connects, else accepted. */
+        /** Creates an outbound stream if a target is given, otherwise an accepted one. */
         UnixStream(
                 final SocketChannel channel,
                 final Address remote,
                 final @Nullable SocketAddress target,
-                final boolean isWaitBounded)
+                final boolean hasReadTimeout)
                 throws IOException {
             this.channel = channel;
             this.remote = remote;
             this.target = target;
-            this.readable = isWaitBounded ? Selector.open() : null;
+            this.readSelector = hasReadTimeout ? Selector.open() : null;
         }
 
         @Override
         public void connect() throws IOException {
-            // A listener whose queue is full is waited for, without end.
-            try (Deadline deadline = Deadline.closing(this::close, connectTimeoutNs)) {
+            // A blocking connect waits indefinitely if the backlog is full.
+            try (CloseDeadline deadline = CloseDeadline.closing(this::close, connectTimeoutNs)) {
                 channel.connect(target);
-                if (deadline.hasPassed()) {
-                    throw new ConnectException("no answer from " + remote.text());
+                if (deadline.hasExpired()) {
+                    throw new ConnectException("timed out connecting to " + remote.text());
                 }
             }
-            UnixFamily.requireOwn(channel);
-            if (readable != null) {
+            UnixFamily.requireTrustedPeerUser(channel);
+            if (readSelector != null) {
                 channel.configureBlocking(false);
-                register(readable, SelectionKey.OP_READ);
+                register(readSelector, SelectionKey.OP_READ);
             }
         }
 
@@ -154,13 +154,13 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
 
         @Override
         public int read(final ReceiveBuffer in) throws IOException {
-            int count = channel.read(in.room());
-            if (count == 0 && readable != null) {
-                await(readable, readTimeoutMs);
-                count = channel.read(in.room());
+            int count = channel.read(in.writableBuffer());
+            if (count == 0 && readSelector != null) {
+                await(readSelector, readTimeoutMs);
+                count = channel.read(in.writableBuffer());
             }
             if (count > 0) {
-                in.filled(count);
+                in.advanceWriterIndex(count);
             }
             return count;
         }
@@ -170,21 +170,23 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
             final ByteBuffer bytes = out.unwritten();
             channel.write(bytes);
             while (bytes.hasRemaining()) {
-                if (readable != null) {
-                    await(writable(), 0);
+                if (readSelector != null) {
+                    await(writeSelector(), 0);
                 }
                 channel.write(bytes);
             }
         }
 
-        /** Made when a write has to wait for the first time: most never do. */
-        private Selector writable() throws IOException {
-            final Selector made = writable;
-            if (made != null) {
-                return made;
+        /** Returns the write selector. It is created lazily, as most writes never wait. */
+        private Selector writeSelector() throws IOException {
+            final Selector existing = writeSelector;
+            if (existing != null) {
+                return existing;
             }
             final Selector selector = Selector.open();
-            writable = selector; // before it is known whether the channel is open: whoever closes that may not see this
+            writeSelector =
+                    selector; // publish before registering: a concurrent close either sees it or makes the registration
+            // fail
             try {
                 register(selector, SelectionKey.OP_WRITE);
             } catch (final IOException e) {
@@ -198,19 +200,19 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
             try {
                 channel.register(selector, operation);
             } catch (final ClosedSelectorException e) {
-                throw closedMeanwhile(e);
+                throw asynchronousClose(e);
             }
         }
 
         private static void await(final Selector selector, final long timeoutMs) throws IOException {
             try {
-                selector.select(key -> {}, timeoutMs); // what it is named for is tried by whoever waits
+                selector.select(key -> {}, timeoutMs); // the caller retries the operation
             } catch (final ClosedSelectorException e) {
-                throw closedMeanwhile(e);
+                throw asynchronousClose(e);
             }
         }
 
-        private static IOException closedMeanwhile(final ClosedSelectorException e) {
+        private static IOException asynchronousClose(final ClosedSelectorException e) {
             final IOException closed = new AsynchronousCloseException();
             closed.initCause(e);
             return closed;
@@ -228,11 +230,11 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
                     channel.shutdownOutput();
                 }
             } catch (final IOException e) {
-                // The peer has gone: there is nobody to tell, and the socket is closed all the same.
+                // The peer is gone. The socket is closed regardless.
             }
-            // Until they let go of the channel, the system keeps it open; and whoever waits in one is woken.
-            closeQuietly(readable);
-            closeQuietly(writable);
+            // The descriptor stays open while it is registered with a selector. Closing them also wakes up waiters.
+            closeQuietly(readSelector);
+            closeQuietly(writeSelector);
         }
 
         private static void closeQuietly(final @Nullable Selector selector) {
@@ -256,8 +258,8 @@ record UnixSockets(UnixFamily family, long connectTimeoutNs, int readTimeoutMs) 
         }
 
         @Override
-        public FrameWriter newFrameWriter(final int gatherBytes) {
-            return FrameWriter.direct(gatherBytes);
+        public FrameWriter newFrameWriter(final int batchBytes) {
+            return FrameWriter.direct(batchBytes);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Unix domain sockets: streams between the processes of one host, by a path. */
+/** The {@code uds} transport: Unix domain stream sockets between processes on one host. */
 @NullMarked
 package io.fizeau.transports.uds;
 

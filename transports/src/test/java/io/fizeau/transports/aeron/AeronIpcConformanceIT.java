@@ -9,7 +9,7 @@ final class AeronIpcConformanceIT extends TransportConformance {
     }
 
     @Override
-    public int maxGarbagePerMessageBytes() {
-        return EmbeddedGarbage.MAX_PER_MESSAGE_BYTES;
+    public int maxAllocationPerEchoBytes() {
+        return EmbeddedDriverAllocation.MAX_PER_MESSAGE_BYTES;
     }
 }

@@ -13,6 +13,6 @@ final class AeronIpcExternalDriverConformanceIT extends TransportConformance {
 
     @Override
     protected String spec() {
-        return "aeron-ipc?driving=caller&connectTimeout=6s&dir=" + driver.directory();
+        return "aeron-ipc?threading=caller&connectTimeout=6s&dir=" + driver.directory();
     }
 }

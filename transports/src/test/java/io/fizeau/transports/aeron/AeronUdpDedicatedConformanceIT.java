@@ -5,11 +5,11 @@ import io.fizeau.core.tck.TransportConformance;
 final class AeronUdpDedicatedConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "aeron-udp?threading=dedicated&driverIdle=backoff&driving=caller&connectTimeout=6s";
+        return "aeron-udp?driverThreading=dedicated&driverIdle=backoff&threading=caller&connectTimeout=6s";
     }
 
     @Override
-    public int maxGarbagePerMessageBytes() {
-        return EmbeddedGarbage.MAX_PER_MESSAGE_BYTES;
+    public int maxAllocationPerEchoBytes() {
+        return EmbeddedDriverAllocation.MAX_PER_MESSAGE_BYTES;
     }
 }

@@ -13,6 +13,6 @@ final class AeronUdpExternalDriverConformanceIT extends TransportConformance {
 
     @Override
     protected String spec() {
-        return "aeron-udp?driving=own&connectTimeout=6s&dir=" + driver.directory();
+        return "aeron-udp?threading=internal&connectTimeout=6s&dir=" + driver.directory();
     }
 }

@@ -5,11 +5,11 @@ import io.fizeau.core.tck.TransportConformance;
 final class AeronUdpSharedConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "aeron-udp?threading=shared&driving=caller&connectTimeout=6s";
+        return "aeron-udp?driverThreading=shared&threading=caller&connectTimeout=6s";
     }
 
     @Override
-    public int maxGarbagePerMessageBytes() {
-        return EmbeddedGarbage.MAX_PER_MESSAGE_BYTES;
+    public int maxAllocationPerEchoBytes() {
+        return EmbeddedDriverAllocation.MAX_PER_MESSAGE_BYTES;
     }
 }

@@ -28,7 +28,7 @@ class ChannelParametersIT {
         final ConnectionHandler handler = (connection, buffer, offset, length) -> Delivery.CONSUMED;
         try (ExternalDriver driver = new ExternalDriver()) {
             final ConfiguredTransport transport = Transports.installed()
-                    .resolve("aeron-udp?sends=gathered&gatherBytes=4k&channel=cc=cubic|nak-delay=50us&dir="
+                    .resolve("aeron-udp?sends=batched&batchBytes=4k&channel=cc=cubic|nak-delay=50us&dir="
                             + driver.directory());
             try (Node node = transport.open(NodeContext.named("test", error -> {}));
                     Aeron observer =

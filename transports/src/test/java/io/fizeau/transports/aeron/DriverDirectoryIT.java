@@ -31,7 +31,7 @@ class DriverDirectoryIT {
         public static void main(final String[] args) throws IOException {
             try (DriverDirectory directory = DriverDirectory.create(Path.of(args[0]))) {
                 Files.writeString(directory.path().resolve("cnc.dat"), "live");
-                DriverDirectories.sweep(directory.path().getParent()); // must not release the lock
+                DriverDirectories.deleteStale(directory.path().getParent()); // must not release the lock
                 new FileOutputStream(FileDescriptor.out).write("ready\n".getBytes(StandardCharsets.UTF_8));
                 System.in.readAllBytes();
             }
@@ -54,7 +54,7 @@ class DriverDirectoryIT {
             assertThat(owner.inputReader(StandardCharsets.UTF_8).lines().anyMatch("ready"::equals))
                     .isTrue();
 
-            DriverDirectories.sweep(temp);
+            DriverDirectories.deleteStale(temp);
             assertThatThrownBy(() -> DriverDirectory.create(directory)).hasMessageContaining("is taken");
 
             assertThat(directory.resolve("cnc.dat")).hasContent("live");
@@ -65,7 +65,7 @@ class DriverDirectoryIT {
         if (isReused) {
             DriverDirectory.create(directory).close();
         } else {
-            DriverDirectories.sweep(temp);
+            DriverDirectories.deleteStale(temp);
         }
         assertThat(temp).isEmptyDirectory();
     }
@@ -75,7 +75,7 @@ class DriverDirectoryIT {
         final Path file =
                 Files.writeString(Files.createDirectory(temp.resolve(NAME)).resolve("cnc.dat"), "external");
 
-        DriverDirectories.sweep(temp);
+        DriverDirectories.deleteStale(temp);
         assertThatThrownBy(() -> DriverDirectory.create(temp.resolve(NAME))).hasMessageContaining("is taken");
 
         assertThat(file).hasContent("external");

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 
-/** A media driver that somebody else runs: its settings are its own, and it outlives the nodes that use it. */
+/** A media driver that has its own settings and outlives the nodes that use it. */
 final class ExternalDriver implements AutoCloseable {
     private static final int COUNTER_VALUES_BYTES = 1 << 20;
 
@@ -22,12 +22,12 @@ final class ExternalDriver implements AutoCloseable {
                 .errorHandler(errors::add)
                 .threadingMode(ThreadingMode.SHARED)
                 .counterValuesBufferLength(COUNTER_VALUES_BYTES)
-                // A thread of a client may have to wait for a processor for so long, and is not dead.
+                // Long enough that a preempted client is not timed out.
                 .clientLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(3))
                 .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(3))
                 .publicationConnectionTimeoutNs(TimeUnit.SECONDS.toNanos(3))
                 .timerIntervalNs(TimeUnit.MILLISECONDS.toNanos(50))
-                // A port is let go after ten of these.
+                // The driver releases a port after ten of these intervals.
                 .statusMessageTimeoutNs(TimeUnit.MILLISECONDS.toNanos(10))
                 .dirDeleteOnShutdown(true));
     }

@@ -1,4 +1,4 @@
-/** The conformance kit and tests of Aeron's own over real sockets and shared memory. */
+/** TCK runs and Aeron-specific tests over real sockets and shared memory. */
 @NullMarked
 package io.fizeau.transports.aeron;
 

@@ -5,22 +5,22 @@ import io.fizeau.transports.framing.FrameWriter;
 import io.fizeau.transports.framing.ReceiveBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that connects to nobody, and throws an error where it is told to; elsewhere it ends at once. */
+/** A fake stream that throws an error at a chosen point, and otherwise returns EOF immediately. */
 final class FailingStream implements BlockingStream {
-    /** Where it throws. */
-    enum Place {
+    /** The operation that throws. */
+    enum FailurePoint {
         BUFFER,
         CONNECT,
         ACCEPT,
         READ
     }
 
-    private final @Nullable Place place;
+    private final @Nullable FailurePoint failurePoint;
     private final Error error;
     private volatile boolean isClosed;
 
-    FailingStream(final @Nullable Place place, final Error error) {
-        this.place = place;
+    FailingStream(final @Nullable FailurePoint failurePoint, final Error error) {
+        this.failurePoint = failurePoint;
         this.error = error;
     }
 
@@ -28,25 +28,25 @@ final class FailingStream implements BlockingStream {
         return isClosed;
     }
 
-    private void at(final Place here) {
-        if (here == place) {
+    private void failIfAt(final FailurePoint point) {
+        if (point == failurePoint) {
             throw error;
         }
     }
 
     @Override
     public void connect() {
-        at(Place.CONNECT);
+        failIfAt(FailurePoint.CONNECT);
     }
 
     @Override
     public void accept() {
-        at(Place.ACCEPT);
+        failIfAt(FailurePoint.ACCEPT);
     }
 
     @Override
     public int read(final ReceiveBuffer in) {
-        at(Place.READ);
+        failIfAt(FailurePoint.READ);
         return -1;
     }
 
@@ -68,7 +68,7 @@ final class FailingStream implements BlockingStream {
 
     @Override
     public ReceiveBuffer newReceiveBuffer(final int capacityBytes) {
-        at(Place.BUFFER);
+        failIfAt(FailurePoint.BUFFER);
         return ReceiveBuffer.onHeap(capacityBytes);
     }
 }

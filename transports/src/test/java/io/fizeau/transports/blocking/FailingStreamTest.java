@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.DrivingChoice;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.ThreadingChoice;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -14,9 +14,7 @@ import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.blocking.BlockingSockets.Acceptor;
-import io.fizeau.transports.blocking.FailingStream.Place;
-import io.fizeau.transports.blocking.ThreadKind.BlockingThreads;
+import io.fizeau.transports.blocking.FailingStream.FailurePoint;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
@@ -30,10 +28,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An error on the way of one connection ends that one, with its socket, and is told. */
+/** An error on one connection closes only that connection and its socket, and is reported. */
 @Timeout(60)
 class FailingStreamTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final ConnectionHandler HANDLER = (connection, buffer, offset, length) -> Delivery.CONSUMED;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
@@ -41,14 +39,14 @@ class FailingStreamTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = Place.class,
+            value = FailurePoint.class,
             names = {"CONNECT", "READ"})
-    void shouldCloseAConnectionWhoseThreadAnErrorEnds(final Place place) {
+    void shouldCloseConnectionWhenItsThreadThrowsError(final FailurePoint failurePoint) {
         final Error error = new LinkageError("broken");
-        final FailingStream stream = new FailingStream(place, error);
-        try (Node node = open(DrivingChoice.OWN, stream)) {
+        final FailingStream stream = new FailingStream(failurePoint, error);
+        try (Node node = open(ThreadingChoice.INTERNAL, stream)) {
             final Connection connection = node.connect(HostPort.loopback(), HANDLER);
-            await().atMost(PATIENCE).until(() -> connection.state() == ConnectionState.CLOSED && !errors.isEmpty());
+            await().atMost(TIMEOUT).until(() -> connection.state() == ConnectionState.CLOSED && !errors.isEmpty());
             assertThat(connection.closeReason()).isEqualTo(CloseReason.FAILED);
             assertThat(stream.isClosed()).isTrue();
             assertThat(errors).containsExactly(error);
@@ -56,9 +54,9 @@ class FailingStreamTest {
     }
 
     @Test
-    void shouldCloseAPolledConnectionForWhichThereIsNoMemory() {
-        final FailingStream stream = new FailingStream(Place.READ, new OutOfMemoryError("Java heap space"));
-        try (Node node = open(DrivingChoice.CALLER, stream)) {
+    void shouldClosePolledConnectionOnOutOfMemory() {
+        final FailingStream stream = new FailingStream(FailurePoint.READ, new OutOfMemoryError("Java heap space"));
+        try (Node node = open(ThreadingChoice.CALLER, stream)) {
             final Connection connection = node.connect(HostPort.loopback(), HANDLER);
             assertThat(connection.state()).isEqualTo(ConnectionState.OPEN);
             assertThat(connection.poll(1)).isZero();
@@ -70,15 +68,15 @@ class FailingStreamTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = Place.class,
+            value = FailurePoint.class,
             names = {"BUFFER", "ACCEPT", "READ"})
-    void shouldGoOnListeningAfterAPeerForWhichThereIsNoMemory(final Place place) {
+    void shouldKeepListeningAfterOutOfMemoryForOnePeer(final FailurePoint failurePoint) {
         final OutOfMemoryError error = new OutOfMemoryError("Java heap space");
-        final FailingStream costly = new FailingStream(place, error);
+        final FailingStream failing = new FailingStream(failurePoint, error);
         final FailingStream next = new FailingStream(null, error);
-        try (Node node = open(DrivingChoice.AUTO, costly, next)) {
+        try (Node node = open(ThreadingChoice.AUTO, failing, next)) {
             node.listen(HostPort.loopback(), HANDLER);
-            await().atMost(PATIENCE).until(() -> costly.isClosed() && next.isClosed() && !errors.isEmpty());
+            await().atMost(TIMEOUT).until(() -> failing.isClosed() && next.isClosed() && !errors.isEmpty());
             assertNoMemory();
         }
     }
@@ -93,11 +91,11 @@ class FailingStreamTest {
                         .hasMessageNotContaining("\n"));
     }
 
-    private Node open(final DrivingChoice driving, final FailingStream... streams) {
-        final BlockingThreads threads = new BlockingThreads(ThreadKind.PLATFORM, driving, Idle.YIELD);
+    private Node open(final ThreadingChoice threading, final FailingStream... streams) {
+        final BlockingThreadConfig threads = new BlockingThreadConfig(ThreadKind.PLATFORM, threading, IdleMode.YIELD);
         return new BlockingStack(
                         "test",
-                        new Sockets(List.of(streams)),
+                        new FakeSockets(List.of(streams)),
                         threads,
                         1_024,
                         0,
@@ -106,22 +104,22 @@ class FailingStreamTest {
                 .open(context);
     }
 
-    /** The streams that it was given, in order. */
-    private static final class Sockets implements BlockingSockets, Acceptor {
+    /** Sockets that return the given streams in order. */
+    private static final class FakeSockets implements BlockingSockets, BlockingAcceptor {
         private final Queue<FailingStream> streams;
         private final CountDownLatch closed = new CountDownLatch(1);
 
-        Sockets(final List<FailingStream> streams) {
+        FakeSockets(final List<FailingStream> streams) {
             this.streams = new ConcurrentLinkedQueue<>(streams);
         }
 
         @Override
-        public Acceptor listen(final Address address) {
+        public BlockingAcceptor listen(final Address address) {
             return this;
         }
 
         @Override
-        public BlockingStream open(final Address address, final boolean isWaitBounded) {
+        public BlockingStream open(final Address address, final boolean hasReadTimeout) {
             return streams.remove();
         }
 

@@ -24,26 +24,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The threads of a node are of the kind that was asked for, or it says in one line why that cannot be. */
+/** A node uses the requested kind of threads, or reports why it is unavailable. */
 @Timeout(30)
 class ThreadKindIT {
     private static final boolean HAS_VIRTUAL = Runtime.version().feature() >= 21;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
-    private final List<Thread> made = new CopyOnWriteArrayList<>();
-    private final List<Thread> calling = new CopyOnWriteArrayList<>();
+    private final List<Thread> createdThreads = new CopyOnWriteArrayList<>();
+    private final List<Thread> handlerThreads = new CopyOnWriteArrayList<>();
     private final NodeContext context = new NodeContext(
             "test",
             task -> {
                 final Thread thread = new Thread(task);
-                made.add(thread);
+                createdThreads.add(thread);
                 return thread;
             },
             errors::add);
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-blocking?threads=virtual", "uds?wait=block&threads=virtual"})
-    void shouldSayWhatVirtualThreadsNeed(final String spec) {
+    void shouldReportJdkRequirementOfVirtualThreads(final String spec) {
         final ConfiguredTransport transport = Transports.installed().resolve(spec);
         final Availability availability = transport.availability();
         assertThat(availability.isAvailable()).isEqualTo(HAS_VIRTUAL);
@@ -64,7 +64,7 @@ class ThreadKindIT {
         "uds?wait=block, platform",
         "uds?wait=block&threads=virtual, virtual"
     })
-    void shouldRunThreadsOfTheKindThatIsAskedFor(final String spec, final String kind) {
+    void shouldRunRequestedThreadKind(final String spec, final String kind) {
         final ConfiguredTransport transport = Transports.installed().resolve(spec);
         if (!transport.availability().isAvailable()) {
             assertThat(kind).isEqualTo("virtual");
@@ -72,7 +72,7 @@ class ThreadKindIT {
         }
         try (Node node = transport.open(context)) {
             final Listener listener = node.listen(transport.loopbackAddress(), (connection, buffer, offset, length) -> {
-                calling.add(Thread.currentThread());
+                handlerThreads.add(Thread.currentThread());
                 connection.send(buffer, offset, length);
                 return Delivery.CONSUMED;
             });
@@ -82,16 +82,16 @@ class ThreadKindIT {
             });
             Connections.awaitOpen(node, connection, Duration.ofSeconds(10));
             connection.send(new UnsafeBuffer(new byte[8]), 0, 8);
-            while (connection.poll(1) == 0 && calling.isEmpty()) {
+            while (connection.poll(1) == 0 && handlerThreads.isEmpty()) {
                 Thread.onSpinWait();
             }
         }
-        assertThat(calling)
+        assertThat(handlerThreads)
                 .singleElement()
-                .satisfies(thread -> assertThat(made.contains(thread))
+                .satisfies(thread -> assertThat(createdThreads.contains(thread))
                         .as("made by the context")
                         .isEqualTo("platform".equals(kind)));
-        assertThat(calling.get(0).isAlive()).as("left over").isFalse();
+        assertThat(handlerThreads.get(0).isAlive()).as("left over").isFalse();
         assertThat(errors).isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-/** The threads of nodes over sockets that block. */
+/** Tests of the threading of blocking-socket nodes. */
 @NullMarked
 package io.fizeau.transports.blocking;
 

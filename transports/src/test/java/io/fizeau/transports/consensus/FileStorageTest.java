@@ -21,18 +21,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileStorageTest {
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path file;
 
     @BeforeEach
     void write() {
-        file = folder.resolve("member.log");
+        file = directory.resolve("member.log");
         try (FileStorage storage = FileStorage.create(file, 7, 1)) {
-            storage.promise(3, 2);
-            storage.entry(1, 3, text("one"), 3);
-            storage.entry(2, 3, text("two"), 3);
-            storage.flush();
+            storage.writePromise(3, 2);
+            storage.writeEntry(1, 3, text("one"), 3);
+            storage.writeEntry(2, 3, text("two"), 3);
+            storage.fsync();
         }
     }
 
@@ -41,35 +41,36 @@ class FileStorageTest {
     }
 
     private List<String> recovered() {
-        List<String> notes = new ArrayList<>();
+        List<String> records = new ArrayList<>();
         try (FileStorage storage = FileStorage.open(file, 7, 1)) {
             storage.recover(new LogStorage() {
                 @Override
-                public void promise(long ballot, int vote) {
-                    notes.add("promise " + ballot + " " + vote);
+                public void writePromise(long ballot, int vote) {
+                    records.add("promise " + ballot + " " + vote);
                 }
 
                 @Override
-                public void entry(long index, long ballot, DirectBuffer content, int length) {
-                    notes.add(index + " " + ballot + " " + content.getStringWithoutLengthAscii(0, length));
+                public void writeEntry(long index, long ballot, DirectBuffer content, int length) {
+                    records.add(index + " " + ballot + " " + content.getStringWithoutLengthAscii(0, length));
                 }
 
                 @Override
-                public void committed(long index) {
-                    notes.add("committed " + index);
+                public void writeCommitIndex(long index) {
+                    records.add("committed " + index);
                 }
 
                 @Override
-                public void snapshot(long index, long ballot, long last, DirectBuffer state, int length) {
-                    notes.add("snapshot " + index + " " + ballot + " " + state.getStringWithoutLengthAscii(0, length));
+                public void writeSnapshot(long index, long ballot, long last, DirectBuffer state, int length) {
+                    records.add(
+                            "snapshot " + index + " " + ballot + " " + state.getStringWithoutLengthAscii(0, length));
                 }
             });
         }
-        return notes;
+        return records;
     }
 
     @Test
-    void shouldTellWhatWasFlushed() {
+    void shouldRecoverFsyncedRecords() {
         assertThat(recovered()).containsExactly("promise 3 2", "1 3 one", "2 3 two");
     }
 
@@ -123,21 +124,21 @@ class FileStorageTest {
         try (FileStorage storage = FileStorage.open(file, 7, 1)) {
             storage.recover(LogStorage.MEMORY);
             for (int i = 0; i < contents.length; i++) {
-                storage.entry(3L + i, 3, text(contents[i]), contents[i].length());
+                storage.writeEntry(3L + i, 3, text(contents[i]), contents[i].length());
             }
-            storage.flush();
+            storage.fsync();
         }
     }
 
     @Test
-    void shouldReplaceWhatASnapshotHolds() {
+    void shouldCompactEntriesCoveredBySnapshot() {
         try (FileStorage storage = FileStorage.open(file, 7, 1)) {
             storage.recover(LogStorage.MEMORY);
-            storage.entry(3, 3, text("replaced"), 8);
-            storage.snapshot(1, 3, 2, text("state"), 5);
-            storage.entry(3, 4, text("three"), 5);
-            storage.committed(2);
-            storage.flush();
+            storage.writeEntry(3, 3, text("replaced"), 8);
+            storage.writeSnapshot(1, 3, 2, text("state"), 5);
+            storage.writeEntry(3, 4, text("three"), 5);
+            storage.writeCommitIndex(2);
+            storage.fsync();
         }
 
         assertThat(recovered())
@@ -194,23 +195,23 @@ class FileStorageTest {
         try (FileStorage storage = FileStorage.open(file, 7, 1)) {
             Files.write(file, Arrays.copyOf(Files.readAllBytes(file), LogFile.FILE_HEADER_BYTES));
 
-            assertThatThrownBy(() -> storage.snapshot(1, 3, 2, text("state"), 5))
+            assertThatThrownBy(() -> storage.writeSnapshot(1, 3, 2, text("state"), 5))
                     .hasMessageContaining("corrupt");
-            assertThatThrownBy(() -> storage.promise(4, 0)).hasMessageContaining("corrupt");
+            assertThatThrownBy(() -> storage.writePromise(4, 0)).hasMessageContaining("corrupt");
         }
         FileStorage.delete(file, 7, 1);
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
     void shouldNeitherOverwriteNorDeleteForeignFiles() throws IOException {
-        Path sibling = Files.writeString(folder.resolve("member.log.new"), "user data");
+        Path sibling = Files.writeString(directory.resolve("member.log.new"), "user data");
         try (FileStorage storage = FileStorage.open(file, 7, 1)) {
-            storage.snapshot(1, 3, 2, text("state"), 5);
+            storage.writeSnapshot(1, 3, 2, text("state"), 5);
             Files.delete(file);
             Files.writeString(file, "user data");
 
-            assertThatThrownBy(() -> storage.snapshot(2, 3, 2, text("state"), 5))
+            assertThatThrownBy(() -> storage.writeSnapshot(2, 3, 2, text("state"), 5))
                     .hasMessageContaining("not a log");
         }
         assertThatThrownBy(() -> FileStorage.create(file, 7, 1)).hasMessageContaining("already exists");
@@ -224,12 +225,12 @@ class FileStorageTest {
     void shouldCompactATemporaryLog() {
         List<Long> indexes = new ArrayList<>();
         try (FileStorage storage = FileStorage.temporary(7, 1)) {
-            storage.entry(1, 3, text("one"), 3);
-            storage.entry(2, 3, text("two"), 3);
-            storage.snapshot(1, 3, 2, text("x".repeat(100_000)), 100_000);
+            storage.writeEntry(1, 3, text("one"), 3);
+            storage.writeEntry(2, 3, text("two"), 3);
+            storage.writeSnapshot(1, 3, 2, text("x".repeat(100_000)), 100_000);
             storage.recover(new LogStorage() {
                 @Override
-                public void entry(long index, long ballot, DirectBuffer content, int length) {
+                public void writeEntry(long index, long ballot, DirectBuffer content, int length) {
                     indexes.add(index);
                 }
             });
@@ -240,8 +241,8 @@ class FileStorageTest {
 
     @Test
     void shouldFsyncTheDirectoryAfterCreatingALog() throws IOException {
-        Path created = folder.resolve("created.log");
-        Path dump = folder.resolve("fsync.jfr");
+        Path created = directory.resolve("created.log");
+        Path dump = directory.resolve("fsync.jfr");
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
@@ -251,6 +252,6 @@ class FileStorageTest {
         }
 
         assertThat(RecordingFile.readAllEvents(dump).stream().map(event -> event.getString("path")))
-                .containsSubsequence(created.toString(), folder.toString());
+                .containsSubsequence(created.toString(), directory.toString());
     }
 }

@@ -5,8 +5,7 @@ import static io.fizeau.transports.consensus.ScriptedCluster.SETTINGS;
 import static io.fizeau.transports.consensus.ScriptedCluster.TIMEOUT_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.consensus.GroupSimulation.Protocol;
-import io.fizeau.transports.consensus.Replica.Proposal;
+import io.fizeau.transports.consensus.ClusterSimulation.ConsensusProtocol;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LivenessTest {
     @ParameterizedTest
     @EnumSource
-    void shouldCommitWithAFollowerThatCrashedBetweenFsyncAndResponse(Protocol protocol) {
+    void shouldCommitWithAFollowerThatCrashedBetweenFsyncAndResponse(ConsensusProtocol protocol) {
         ScriptedCluster cluster = new ScriptedCluster(protocol);
         cluster.isCut[1][0] = true;
         LongStream.range(0, 120).forEach(sequence -> cluster.propose(1, sequence));
@@ -40,7 +39,7 @@ class LivenessTest {
     /** Any two one-way cuts leave a pair of nodes connected. Includes 0 to 2, followed by 1 to 0. */
     @ParameterizedTest
     @EnumSource
-    void shouldCommitWhileAnyTwoLinksAreCutOneWay(Protocol protocol) {
+    void shouldCommitWhileAnyTwoLinksAreCutOneWay(ConsensusProtocol protocol) {
         int[][] links = {{0, 1}, {0, 2}, {1, 0}, {1, 2}, {2, 0}, {2, 1}};
         for (int[] first : links) {
             for (int[] second : links) {
@@ -63,14 +62,14 @@ class LivenessTest {
 
     @ParameterizedTest
     @CsvSource({"RAFT, 32", "RAFT, 512", "MULTI_PAXOS, 32", "MULTI_PAXOS, 512"})
-    void shouldCatchUpFromASnapshotWhileClientsAreBusy(Protocol protocol, int commandsPerStep) {
+    void shouldCatchUpFromASnapshotWhileClientsAreBusy(ConsensusProtocol protocol, int commandsPerStep) {
         ScriptedCluster cluster = new ScriptedCluster(protocol);
         int clients = 32;
         AtomicLong count = new AtomicLong();
         Runnable load = () -> {
             for (int i = 0;
                     i < commandsPerStep
-                            && cluster.propose(count.get() % clients, count.get() / clients) == Proposal.TAKEN;
+                            && cluster.propose(count.get() % clients, count.get() / clients) == ProposalStatus.ACCEPTED;
                     i++) {
                 count.incrementAndGet();
             }
@@ -84,13 +83,13 @@ class LivenessTest {
 
         cluster.run(3 * TIMEOUT_NS, load);
 
-        assertThat(cluster.nodes[0].committed() - cluster.nodes[2].committed())
+        assertThat(cluster.nodes[0].commitIndex() - cluster.nodes[2].commitIndex())
                 .as("lag")
                 .isLessThanOrEqualTo(SETTINGS.window());
         // One snapshot: 32 sessions of 3,092 bytes, in chunks of 1,344 bytes.
         assertThat(cluster.snapshotChunks).isEqualTo(74);
         assertThat(count.get() - countAfterFault).as("commands during catch-up").isEqualTo(3 * commandsPerTimeout);
-        assertThat(cluster.nodes[0].entries.has(cluster.nodes[0].last - cluster.nodes[0].entries.capacity()))
+        assertThat(cluster.nodes[0].entries.contains(cluster.nodes[0].lastIndex - cluster.nodes[0].entries.capacity()))
                 .as("whether the leader still retains entries")
                 .isFalse();
     }
@@ -98,16 +97,16 @@ class LivenessTest {
     @Test
     void shouldBoundTheEntriesRetainedForAFollower() {
         UnsafeBuffer content = new UnsafeBuffer(new byte[1 << 20]);
-        long limit = Entries.MAX_RETAINED_BYTES / content.capacity();
-        Entries entries = new Entries(4);
+        long limit = LogEntryRing.MAX_RETAINED_BYTES / content.capacity();
+        LogEntryRing entries = new LogEntryRing(4);
 
         for (long index = 1; index <= limit + 1; index++) {
             entries.retain(1, index - 1);
             entries.put(index, 1, 1, content, 0, content.capacity());
-            assertThat(entries.has(1)).isEqualTo(index <= limit);
+            assertThat(entries.contains(1)).isEqualTo(index <= limit);
         }
 
-        assertThat(LongStream.rangeClosed(1, limit + 1).filter(entries::has))
+        assertThat(LongStream.rangeClosed(1, limit + 1).filter(entries::contains))
                 .containsExactly(limit - 2, limit - 1, limit, limit + 1);
     }
 }

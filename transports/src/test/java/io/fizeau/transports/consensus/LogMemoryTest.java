@@ -11,7 +11,7 @@ class LogMemoryTest {
 
     @Test
     void shouldReserveEverySlotOfEveryNodeForTheLongestCommand() {
-        final LogMemory memory = new LogMemory.Ring(8);
+        final LogMemory memory = new LogMemory.RingLogMemory(8);
         memory.reserve(100, 3);
         memory.reserve(1_000, 3);
         memory.reserve(100, 3);
@@ -21,10 +21,10 @@ class LogMemoryTest {
 
     @Test
     void shouldReleaseACommandAfterCompaction() {
-        final LogMemory memory = new LogMemory.Compacted();
+        final LogMemory memory = new LogMemory.CompactedLogMemory();
         memory.reserve(1_000, 3);
         for (final int expectedBytes : new int[] {3_000, 0}) {
-            for (int i = 0; i < MicroRaft.COMMITS_BEFORE_SNAPSHOT; i++) {
+            for (int i = 0; i < MicroRaftReplica.COMMITS_BEFORE_SNAPSHOT; i++) {
                 memory.reserve(1, 3);
             }
             assertThat(heap.usedBytes() - baselineBytes).isEqualTo(expectedBytes);

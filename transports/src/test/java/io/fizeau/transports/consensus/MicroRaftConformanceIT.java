@@ -2,7 +2,7 @@ package io.fizeau.transports.consensus;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** A group run by the library keeps the promises of its transport, here of one whose connections block a thread each. */
+/** Runs the TCK against MicroRaftReplica over a transport with a blocking thread per connection. */
 final class MicroRaftConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -2,10 +2,10 @@ package io.fizeau.transports.consensus;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** A group keeps the promises of its transport, also if its members write to the disk. */
+/** Runs the TCK against Multi-Paxos with file storage. */
 final class MultiPaxosConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "inproc+multi-paxos?members=5&storage=file";
+        return "inproc+multi-paxos?nodes=5&storage=file";
     }
 }

@@ -2,7 +2,7 @@ package io.fizeau.transports.consensus;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** A group keeps the promises of its transport. */
+/** Runs the TCK against Raft. */
 final class RaftConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -13,12 +13,12 @@ class ReplicationLayerTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "tcp-nio+raft?members=1",
-                "tcp-nio+raft?members=process",
-                "tcp-nio+multi-paxos?members=9:process&storage=file",
-                "tcp-nio+raft?members=5&election=4&commit=2"
+                "tcp-nio+raft?nodes=1",
+                "tcp-nio+raft?nodes=process",
+                "tcp-nio+multi-paxos?nodes=9:process&storage=file",
+                "tcp-nio+raft?nodes=5&electionQuorum=4&commitQuorum=2"
             })
-    void shouldTakeWhatAGroupCanBe(final String spec) {
+    void shouldAcceptValidClusterSpec(final String spec) {
         assertThat(Transports.installed().resolve(spec).guarantees().maxMessageBytes())
                 .isPositive();
     }
@@ -27,14 +27,14 @@ class ReplicationLayerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "tcp-nio+raft?members=10 | it takes 1 to 9",
-                "tcp-nio+raft?members=many | it takes 1 to 9",
-                "tcp-nio+raft?members=5&election=2&commit=3 | need not intersect",
-                "tcp-nio+microraft?storage=file | raft and multi-paxos have them",
-                "tcp-nio+copies?members=process | raft and multi-paxos have it",
-                "inproc+raft?members=process | promises cross-process"
+                "tcp-nio+raft?nodes=10 | use 1 to 9",
+                "tcp-nio+raft?nodes=many | use 1 to 9",
+                "tcp-nio+raft?nodes=5&electionQuorum=2&commitQuorum=3 | need not intersect",
+                "tcp-nio+microraft?storage=file | use raft or multi-paxos",
+                "tcp-nio+copies?nodes=process | use raft or multi-paxos",
+                "inproc+raft?nodes=process | guarantees cross-process"
             })
-    void shouldSayWhyAGroupCannotBe(final String spec, final String reason) {
+    void shouldRejectInvalidClusterSpec(final String spec, final String reason) {
         assertThatThrownBy(() -> Transports.installed().resolve(spec).guarantees())
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(reason);

@@ -2,8 +2,7 @@ package io.fizeau.transports.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.consensus.GroupSimulation.Protocol;
-import io.fizeau.transports.consensus.Replica.Proposal;
+import io.fizeau.transports.consensus.ClusterSimulation.ConsensusProtocol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +17,7 @@ final class ScriptedCluster {
     static final int NODES = 3;
     static final long ONE_WAY_NS = 250_000;
     static final long TIMEOUT_NS = 100_000_000;
-    static final GroupSettings SETTINGS = GroupSettings.majority(1, NODES, TIMEOUT_NS, 1_000_000, 1_400);
+    static final ClusterSettings SETTINGS = ClusterSettings.majority(1, NODES, TIMEOUT_NS, 1_000_000, 1_400);
 
     private static final DirectBuffer COMMAND = new UnsafeBuffer(new byte[8]);
 
@@ -31,20 +30,20 @@ final class ScriptedCluster {
     final List<Long> expiredSessions = new ArrayList<>();
     int snapshotChunks;
 
-    private final Protocol protocol;
+    private final ConsensusProtocol protocol;
     private final SimulatedDisk[] disks = new SimulatedDisk[NODES];
     private final Queue<Runnable> inFlight = new ArrayDeque<>();
     private long nowNs;
 
-    ScriptedCluster(Protocol protocol) {
+    ScriptedCluster(ConsensusProtocol protocol) {
         this.protocol = protocol;
-        Arrays.setAll(disks, node -> new SimulatedDisk(10_000, position -> disks[node].onFlushed(position)));
+        Arrays.setAll(disks, node -> new SimulatedDisk(10_000, position -> disks[node].onFsyncComplete(position)));
         for (int node = 0; node < NODES; node++) {
             restart(node);
         }
-        nodes[0].runAtOnce();
+        nodes[0].startElectionNow();
         run(TIMEOUT_NS / 2);
-        assertThat(nodes[0].role()).isEqualTo(ReplicatedLog.Role.LEADER);
+        assertThat(nodes[0].role()).isEqualTo(ReplicatedLog.ReplicaRole.LEADER);
     }
 
     void restart(int node) {
@@ -54,13 +53,13 @@ final class ScriptedCluster {
             executed[node]++;
             return 0;
         };
-        Member.Output output = new Member.Output() {
+        ClusterNodeOutput output = new ClusterNodeOutput() {
             @Override
             public boolean send(int to, DirectBuffer message, int length) {
                 if (!isCut[node][to]) {
                     byte[] copy = new byte[length];
                     message.getBytes(0, copy);
-                    snapshotChunks += copy[0] == Packet.SNAPSHOT ? 1 : 0;
+                    snapshotChunks += copy[0] == ConsensusPacket.SNAPSHOT ? 1 : 0;
                     inFlight.add(() -> nodes[to].onMessage(new UnsafeBuffer(copy), 0, length));
                 }
                 return true;
@@ -71,7 +70,7 @@ final class ScriptedCluster {
                 expiredSessions.add(client);
             }
         };
-        nodes[node] = protocol.open(new Member(SETTINGS, node, disks[node], counter, output, nowNs), nowNs);
+        nodes[node] = protocol.open(new ClusterNode(SETTINGS, node, disks[node], counter, output, nowNs), nowNs);
     }
 
     void setIsolated(int node, boolean isIsolated) {
@@ -82,9 +81,9 @@ final class ScriptedCluster {
     }
 
     /** Proposes to the leader with the highest ballot. */
-    Proposal propose(long client, long sequence) {
+    ProposalStatus propose(long client, long sequence) {
         return Arrays.stream(nodes)
-                .max(Comparator.comparingLong(Replica::ballotLed))
+                .max(Comparator.comparingLong(Replica::leaderBallot))
                 .orElseThrow()
                 .propose(client, sequence, COMMAND, 0, COMMAND.capacity());
     }

@@ -4,29 +4,28 @@ import static io.fizeau.transports.consensus.ScriptedCluster.ONE_WAY_NS;
 import static io.fizeau.transports.consensus.ScriptedCluster.TIMEOUT_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.consensus.GroupSimulation.Protocol;
-import io.fizeau.transports.consensus.Replica.Proposal;
+import io.fizeau.transports.consensus.ClusterSimulation.ConsensusProtocol;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SessionExpiryTest {
-    private static final int CLIENTS = Sessions.MOST_CLIENTS + 1;
+    private static final int CLIENTS = ClientSessions.MAX_CLIENTS + 1;
 
     @ParameterizedTest
     @EnumSource
-    void shouldRejectCommandsOfAnExpiredSession(Protocol protocol) {
+    void shouldRejectCommandsOfAnExpiredSession(ConsensusProtocol protocol) {
         ScriptedCluster cluster = new ScriptedCluster(protocol);
         for (int client = 1; client <= CLIENTS; client++) {
             cluster.run(ONE_WAY_NS);
             cluster.propose(client, 0);
         }
-        assertThat(cluster.propose(1, 1)).as("appended just before the expiry").isEqualTo(Proposal.TAKEN);
+        assertThat(cluster.propose(1, 1)).as("appended just before the expiry").isEqualTo(ProposalStatus.ACCEPTED);
         cluster.run(TIMEOUT_NS);
 
-        assertThat(cluster.propose(1, 0)).isEqualTo(Proposal.SESSION_EXPIRED);
-        assertThat(cluster.propose(2, 0)).isEqualTo(Proposal.TAKEN);
+        assertThat(cluster.propose(1, 0)).isEqualTo(ProposalStatus.SESSION_EXPIRED);
+        assertThat(cluster.propose(2, 0)).isEqualTo(ProposalStatus.ACCEPTED);
         cluster.run(TIMEOUT_NS);
 
         assertThat(cluster.executed).containsOnly(CLIENTS);
@@ -35,14 +34,14 @@ class SessionExpiryTest {
 
     @Test
     void shouldKeepTheExpiryInASnapshot() {
-        StateMachine machine = (client, sequence, command, offset, length, reply) -> 0;
+        StateMachine stateMachine = (client, sequence, command, offset, length, reply) -> 0;
         ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        Sessions sessions = new Sessions(machine);
+        ClientSessions sessions = new ClientSessions(stateMachine);
         for (int client = 1; client <= CLIENTS; client++) {
             sessions.execute(client, 0, buffer, 0, 0);
         }
 
-        Sessions restored = new Sessions(machine);
+        ClientSessions restored = new ClientSessions(stateMachine);
         restored.load(buffer, sessions.save(buffer));
 
         assertThat(restored.execute(1, 0, buffer, 0, 0)).isFalse();

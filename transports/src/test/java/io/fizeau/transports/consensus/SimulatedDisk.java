@@ -6,71 +6,76 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Keeps notes in memory, and forgets some of those that were not flushed when its member crashes. */
+/** In-memory storage that loses some records that were not fsynced when its node crashes. */
 class SimulatedDisk implements LogStorage {
-    private final List<Note> notes = new ArrayList<>();
-    private final int notesBeforeSnapshot;
-    /** Called with the position that will be on the disk once the flush has ended. */
-    private final Consumer<Long> flushing;
+    private final List<StoredRecord> records = new ArrayList<>();
+    private final int recordsBeforeSnapshot;
+    /** Called with the position that will be durable when the fsync completes. */
+    private final Consumer<Long> onFsyncStart;
 
     private int sinceSnapshot;
-    private long dropped; // by snapshots, from the beginning
-    private long flushed;
-    private long underWay;
+    private long dropped; // total removed by compaction
+    private long durablePosition;
+    private long pendingFsyncPosition;
 
-    private record Note(Kind kind, long index, Consumer<LogStorage> tell) {
+    private record StoredRecord(RecordType kind, long index, Consumer<LogStorage> replay) {
         boolean isPromise() {
-            return kind == Kind.PROMISE;
+            return kind == RecordType.PROMISE;
         }
     }
 
-    private enum Kind {
+    private enum RecordType {
         PROMISE,
         ENTRY,
         OTHER
     }
 
-    SimulatedDisk(int notesBeforeSnapshot, Consumer<Long> flushing) {
-        this.notesBeforeSnapshot = notesBeforeSnapshot;
-        this.flushing = flushing;
+    SimulatedDisk(int recordsBeforeSnapshot, Consumer<Long> onFsyncStart) {
+        this.recordsBeforeSnapshot = recordsBeforeSnapshot;
+        this.onFsyncStart = onFsyncStart;
     }
 
-    private void note(Kind kind, long index, Consumer<LogStorage> tell) {
-        notes.add(new Note(kind, index, tell));
+    private void append(RecordType kind, long index, Consumer<LogStorage> replay) {
+        records.add(new StoredRecord(kind, index, replay));
         sinceSnapshot++;
     }
 
     @Override
-    public void promise(long ballot, int vote) {
-        note(Kind.PROMISE, 0, to -> to.promise(ballot, vote));
+    public void writePromise(long ballot, int vote) {
+        append(RecordType.PROMISE, 0, to -> to.writePromise(ballot, vote));
     }
 
     @Override
-    public void entry(long index, long ballot, DirectBuffer content, int length) {
+    public void writeEntry(long index, long ballot, DirectBuffer content, int length) {
         DirectBuffer copy = copy(content, length);
-        note(Kind.ENTRY, index, to -> to.entry(index, ballot, copy, length));
+        append(RecordType.ENTRY, index, to -> to.writeEntry(index, ballot, copy, length));
     }
 
     @Override
-    public void committed(long index) {
-        note(Kind.OTHER, 0, to -> to.committed(index));
+    public void writeCommitIndex(long index) {
+        append(RecordType.OTHER, 0, to -> to.writeCommitIndex(index));
     }
 
-    /** As a file that is replaced: it holds the state first, then the promises, then the entries that the state does not hold. */
+    /** Compacts like the file storage: the snapshot, then the latest promise, then the entries after the snapshot. */
     @Override
-    public void snapshot(long index, long ballot, long last, DirectBuffer state, int length) {
+    public void writeSnapshot(long index, long ballot, long last, DirectBuffer state, int length) {
         DirectBuffer copy = copy(state, length);
-        List<Note> kept = new ArrayList<>();
-        kept.add(new Note(Kind.OTHER, 0, to -> to.snapshot(index, ballot, last, copy, length)));
-        notes.stream().filter(Note::isPromise).reduce((first, second) -> second).ifPresent(kept::add);
-        notes.stream()
-                .filter(note -> note.kind == Kind.ENTRY && note.index > index && note.index <= last)
-                .forEach(kept::add);
-        dropped = written() + 1 - kept.size();
-        notes.clear();
-        notes.addAll(kept);
-        flushed = written(); // a snapshot is on the disk when it has replaced the old file
-        underWay = flushed;
+        List<StoredRecord> retained = new ArrayList<>();
+        retained.add(new StoredRecord(RecordType.OTHER, 0, to -> to.writeSnapshot(index, ballot, last, copy, length)));
+        records.stream()
+                .filter(StoredRecord::isPromise)
+                .reduce((first, second) -> second)
+                .ifPresent(retained::add);
+        records.stream()
+                .filter(storedRecord -> storedRecord.kind == RecordType.ENTRY
+                        && storedRecord.index > index
+                        && storedRecord.index <= last)
+                .forEach(retained::add);
+        dropped = writePosition() + 1 - retained.size();
+        records.clear();
+        records.addAll(retained);
+        durablePosition = writePosition(); // a snapshot is durable once it has replaced the old file
+        pendingFsyncPosition = durablePosition;
         sinceSnapshot = 0;
     }
 
@@ -81,42 +86,42 @@ class SimulatedDisk implements LogStorage {
     }
 
     @Override
-    public boolean wantsSnapshot() {
-        return sinceSnapshot > notesBeforeSnapshot;
+    public boolean needsCompaction() {
+        return sinceSnapshot > recordsBeforeSnapshot;
     }
 
     @Override
-    public void flush() {
-        if (underWay < written()) {
-            underWay = written();
-            flushing.accept(underWay);
+    public void fsync() {
+        if (pendingFsyncPosition < writePosition()) {
+            pendingFsyncPosition = writePosition();
+            onFsyncStart.accept(pendingFsyncPosition);
         }
     }
 
-    void onFlushed(long position) {
-        flushed = Math.max(flushed, position);
+    void onFsyncComplete(long position) {
+        durablePosition = Math.max(durablePosition, position);
     }
 
     @Override
-    public long written() {
-        return dropped + notes.size();
+    public long writePosition() {
+        return dropped + records.size();
     }
 
     @Override
-    public long flushed() {
-        return flushed;
+    public long durablePosition() {
+        return durablePosition;
     }
 
-    /** The first so many notes that were not flushed reach the disk nevertheless. */
-    void crash(int lucky) {
-        int kept = (int) Math.min(notes.size(), flushed - dropped + lucky);
-        notes.subList(kept, notes.size()).clear();
-        flushed = written();
-        underWay = flushed;
+    /** Simulates a crash in which the given number of records survive without an fsync. */
+    void crash(int survivingRecords) {
+        int retained = (int) Math.min(records.size(), durablePosition - dropped + survivingRecords);
+        records.subList(retained, records.size()).clear();
+        durablePosition = writePosition();
+        pendingFsyncPosition = durablePosition;
     }
 
     @Override
     public void recover(LogStorage to) {
-        notes.forEach(note -> note.tell.accept(to));
+        records.forEach(storedRecord -> storedRecord.replay.accept(to));
     }
 }

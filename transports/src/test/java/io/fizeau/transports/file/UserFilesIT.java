@@ -92,7 +92,7 @@ class UserFilesIT {
     private static Node open(final String spec) {
         final ConfiguredTransport transport = Transports.installed().resolve(spec);
         assumeTrue(
-                transport.availability().equals(Availability.yes()),
+                transport.availability().equals(Availability.available()),
                 () -> transport.availability().toString());
         return transport.open(NodeContext.named("files", error -> {}));
     }

@@ -6,8 +6,7 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.transports.framing.StreamFraming.MessageReader.Outcome;
-import io.fizeau.transports.loop.Lifecycle;
+import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -24,10 +23,10 @@ class FrameReaderTest {
 
     private final List<byte[]> messages = new ArrayList<>();
     private final ConnectionHandler handler = this::onMessage;
-    private final Lifecycle life = openLife();
-    private final FrameReader reader = new FrameReader(null, handler, life, MAX_MESSAGE);
-    private int refusals;
-    private boolean closesAtMessage;
+    private final ConnectionLifecycle lifecycle = openLifecycle();
+    private final FrameReader reader = new FrameReader(null, handler, lifecycle, MAX_MESSAGE);
+    private int retryCount;
+    private boolean closesOnMessage;
 
     @Test
     void shouldDeliverTheSameMessagesHoweverTheStreamIsSplit() {
@@ -49,12 +48,12 @@ class FrameReaderTest {
     @Test
     void shouldOfferTheSameMessageAgainAfterEachRetry() {
         final List<byte[]> sent = List.of(bytes(3), bytes(0), bytes(50), bytes(4));
-        final ReceiveBuffer in = filled(stream(sent));
+        final ReceiveBuffer in = bufferOf(stream(sent));
         for (int frame = 0; frame < sent.size(); frame++) {
-            refusals = 3;
+            retryCount = 3;
             for (int attempt = 0; attempt < 3; attempt++) {
                 assertThat(reader.deliver(in, 1)).isZero();
-                assertThat(reader.outcome()).isEqualTo(Outcome.RETRY);
+                assertThat(reader.lastResult()).isEqualTo(ReadResult.RETRY);
             }
             assertThat(reader.deliver(in, 1)).isEqualTo(1);
         }
@@ -62,44 +61,44 @@ class FrameReaderTest {
     }
 
     @Test
-    void shouldStopAtTheLimitAndGoOnFromThere() {
+    void shouldStopAtLimitAndResume() {
         final List<byte[]> sent = List.of(bytes(1), bytes(2), bytes(3));
-        final ReceiveBuffer in = filled(stream(sent));
+        final ReceiveBuffer in = bufferOf(stream(sent));
         assertThat(reader.deliver(in, 2)).isEqualTo(2);
-        assertThat(reader.outcome()).isEqualTo(Outcome.LIMIT);
+        assertThat(reader.lastResult()).isEqualTo(ReadResult.LIMIT_REACHED);
         assertThat(reader.deliver(in, 2)).isEqualTo(1);
-        assertThat(reader.outcome()).isEqualTo(Outcome.INCOMPLETE);
+        assertThat(reader.lastResult()).isEqualTo(ReadResult.INCOMPLETE);
         assertThat(messages).containsExactlyElementsOf(sent);
     }
 
     @Test
     void shouldStopWhenTheHandlerClosesInTheMiddleOfABatch() {
-        closesAtMessage = true;
-        final ReceiveBuffer in = filled(stream(List.of(bytes(1), bytes(2))));
+        closesOnMessage = true;
+        final ReceiveBuffer in = bufferOf(stream(List.of(bytes(1), bytes(2))));
         assertThat(reader.deliver(in, 10)).isEqualTo(1);
-        assertThat(reader.outcome()).isEqualTo(Outcome.CLOSED);
+        assertThat(reader.lastResult()).isEqualTo(ReadResult.CLOSED);
         assertThat(messages).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, Integer.MIN_VALUE, MAX_MESSAGE + 1, Integer.MAX_VALUE, 0x20544547})
-    void shouldFindALengthOutsideTheLimitsToBeGarbage(final int length) {
-        final ReceiveBuffer in = filled(stream(List.of(bytes(1))));
-        feedQuietly(in, header(length));
+    void shouldRejectOutOfRangeLength(final int length) {
+        final ReceiveBuffer in = bufferOf(stream(List.of(bytes(1))));
+        append(in, header(length));
         assertThat(reader.deliver(in, 10)).isEqualTo(1);
-        assertThat(reader.outcome()).isEqualTo(Outcome.GARBAGE);
+        assertThat(reader.lastResult()).isEqualTo(ReadResult.MALFORMED);
     }
 
     @Test
-    void shouldFindATooLongMessageToBeGarbageAlsoWhenItHasComeInFull() {
-        final ReceiveBuffer in = filled(stream(List.of(bytes(MAX_MESSAGE + 1))));
+    void shouldRejectCompleteOversizedMessage() {
+        final ReceiveBuffer in = bufferOf(stream(List.of(bytes(MAX_MESSAGE + 1))));
         assertThat(reader.deliver(in, 10)).isZero();
-        assertThat(reader.outcome()).isEqualTo(Outcome.GARBAGE);
+        assertThat(reader.lastResult()).isEqualTo(ReadResult.MALFORMED);
         assertThat(messages).isEmpty();
     }
 
     @Test
-    void shouldSurviveRandomSizesPiecesRetriesAndLimits() {
+    void shouldSurviveRandomSizesChunksRetriesAndLimits() {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
@@ -113,23 +112,23 @@ class FrameReaderTest {
             final byte[] stream = stream(sent);
             final ReceiveBuffer in = random.nextBoolean() ? ReceiveBuffer.onHeap(16) : ReceiveBuffer.direct(0);
             final ReceiveBuffer scratch = ReceiveBuffer.direct(1024);
-            int at = 0;
-            while (at < stream.length || in.available() > 0) {
-                final byte[] piece =
-                        Arrays.copyOfRange(stream, at, at + Math.min(stream.length - at, random.nextInt(60)));
-                at += piece.length;
+            int offset = 0;
+            while (offset < stream.length || in.available() > 0) {
+                final byte[] chunk = Arrays.copyOfRange(
+                        stream, offset, offset + Math.min(stream.length - offset, random.nextInt(60)));
+                offset += chunk.length;
                 if (in.available() < 200 && random.nextBoolean()) {
-                    // As a node does it: what was left over goes to the front of the buffer that all share, and back.
-                    scratch.clearBehind(in.available());
-                    put(scratch, piece);
-                    scratch.fillFront(in);
-                    in.take(scratch);
+                    // Like a node: prepend the leftover bytes to the shared buffer, then move everything back.
+                    scratch.clearWithHeadroom(in.available());
+                    put(scratch, chunk);
+                    scratch.prependFrom(in);
+                    in.appendFrom(scratch);
                 } else {
-                    feedQuietly(in, piece);
+                    append(in, chunk);
                 }
-                refusals = random.nextInt(3);
+                retryCount = random.nextInt(3);
                 reader.deliver(in, 1 + random.nextInt(5));
-                assertThat(reader.outcome()).as("seed %d", seed).isNotEqualTo(Outcome.GARBAGE);
+                assertThat(reader.lastResult()).as("seed %d", seed).isNotEqualTo(ReadResult.MALFORMED);
             }
             assertThat(messages).as("seed %d", seed).containsExactlyElementsOf(sent);
         }
@@ -142,7 +141,7 @@ class FrameReaderTest {
         for (int round = 0; round < 2_000; round++) {
             final byte[] garbage = new byte[random.nextInt(64)];
             random.nextBytes(garbage);
-            final ReceiveBuffer in = filled(garbage);
+            final ReceiveBuffer in = bufferOf(garbage);
             final int before = in.available();
             reader.deliver(in, Integer.MAX_VALUE);
             assertThat(in.available()).as("seed %d", seed).isBetween(0, before);
@@ -151,51 +150,51 @@ class FrameReaderTest {
     }
 
     @Test
-    void shouldTellHowLongAFrameWillBe() {
-        assertThat(FrameReader.frameBytes(filled(new byte[3]))).isEqualTo(Framing.HEADER_BYTES);
-        assertThat(FrameReader.frameBytes(filled(header(77)))).isEqualTo(Framing.HEADER_BYTES + 77);
+    void shouldReportFrameLength() {
+        assertThat(FrameReader.frameBytes(bufferOf(new byte[3]))).isEqualTo(Framing.HEADER_BYTES);
+        assertThat(FrameReader.frameBytes(bufferOf(header(77)))).isEqualTo(Framing.HEADER_BYTES + 77);
     }
 
     private Delivery onMessage(
             final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        if (refusals > 0) {
-            refusals--;
+        if (retryCount > 0) {
+            retryCount--;
             return Delivery.RETRY;
         }
         final byte[] message = new byte[length];
         buffer.getBytes(offset, message);
         messages.add(message);
-        if (closesAtMessage) {
-            life.close(CloseReason.LOCAL);
+        if (closesOnMessage) {
+            lifecycle.close(CloseReason.LOCAL);
         }
         return Delivery.CONSUMED;
     }
 
-    private void feed(final ReceiveBuffer in, final byte[] piece) {
-        feedQuietly(in, piece);
+    private void feed(final ReceiveBuffer in, final byte[] chunk) {
+        append(in, chunk);
         reader.deliver(in, Integer.MAX_VALUE);
-        assertThat(reader.outcome()).isEqualTo(Outcome.INCOMPLETE);
+        assertThat(reader.lastResult()).isEqualTo(ReadResult.INCOMPLETE);
     }
 
-    private static void feedQuietly(final ReceiveBuffer in, final byte[] piece) {
-        in.makeRoom(piece.length);
-        put(in, piece);
+    private static void append(final ReceiveBuffer in, final byte[] chunk) {
+        in.ensureWritable(chunk.length);
+        put(in, chunk);
     }
 
-    private static void put(final ReceiveBuffer in, final byte[] piece) {
-        in.room().put(piece);
-        in.filled(piece.length);
+    private static void put(final ReceiveBuffer in, final byte[] chunk) {
+        in.writableBuffer().put(chunk);
+        in.advanceWriterIndex(chunk.length);
     }
 
-    private static ReceiveBuffer filled(final byte[] stream) {
+    private static ReceiveBuffer bufferOf(final byte[] stream) {
         final ReceiveBuffer in = ReceiveBuffer.direct(0);
-        feedQuietly(in, stream);
+        append(in, stream);
         return in;
     }
 
-    private Lifecycle openLife() {
-        final Lifecycle opened =
-                new Lifecycle(null, (c, buffer, offset, length) -> Delivery.CONSUMED, e -> {}, () -> {}, true);
+    private ConnectionLifecycle openLifecycle() {
+        final ConnectionLifecycle opened = new ConnectionLifecycle(
+                null, (c, buffer, offset, length) -> Delivery.CONSUMED, e -> {}, () -> {}, true);
         opened.open();
         return opened;
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameWriterTest {
-    private static final int GATHER = 8 << 10;
+    private static final int BATCH_BYTES = 8 << 10;
 
     private final UnsafeBuffer source = new UnsafeBuffer(new byte[64 << 10]);
 
@@ -24,49 +24,49 @@ class FrameWriterTest {
     }
 
     @Test
-    void shouldHoldNothingBeforeTheFirstMessage() {
-        assertThat(FrameWriter.direct(GATHER).append(source, 0, 0)).isFalse();
-        assertThat(FrameWriter.direct(GATHER).isEmpty()).isTrue();
+    void shouldNotAllocateBeforeFirstMessage() {
+        assertThat(FrameWriter.direct(BATCH_BYTES).append(source, 0, 0)).isFalse();
+        assertThat(FrameWriter.direct(BATCH_BYTES).isEmpty()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void shouldGatherUpToItsLimitAndNotBeyond(final boolean isDirect) {
-        final FrameWriter writer = isDirect ? FrameWriter.direct(GATHER) : FrameWriter.onHeap(GATHER);
+    void shouldBatchUpToBatchSize(final boolean isDirect) {
+        final FrameWriter writer = isDirect ? FrameWriter.direct(BATCH_BYTES) : FrameWriter.onHeap(BATCH_BYTES);
         int count = 0;
         while (writer.append(source, 0, 28) || (writer.grow(28) && writer.append(source, 0, 28))) {
             count++;
         }
-        assertThat(count).isEqualTo(GATHER / 32);
-        assertThat(writer.unwrittenBytes()).isEqualTo(GATHER);
+        assertThat(count).isEqualTo(BATCH_BYTES / 32);
+        assertThat(writer.unwrittenBytes()).isEqualTo(BATCH_BYTES);
     }
 
     @Test
-    void shouldTakeAMessageLongerThanItsLimitWhenNothingWaits() {
-        final FrameWriter writer = FrameWriter.direct(GATHER);
+    void shouldAcceptMessageAboveBatchSizeWhenEmpty() {
+        final FrameWriter writer = FrameWriter.direct(BATCH_BYTES);
         assertThat(writer.grow(1)).isTrue();
         assertThat(writer.append(source, 0, 1)).isTrue();
         assertThat(writer.grow(50_000)).isFalse();
-        assertThat(writer.written(5)).isTrue();
+        assertThat(writer.onWritten(5)).isTrue();
         assertThat(writer.grow(50_000)).isTrue();
         assertThat(writer.append(source, 0, 50_000)).isTrue();
         assertThat(writer.unwrittenBytes()).isEqualTo(50_004);
     }
 
     @Test
-    void shouldKeepWhatAPartialWriteLeft() {
+    void shouldKeepRemainderOfPartialWrite() {
         final FrameWriter writer = FrameWriter.onHeap(0);
         source.putBytes(0, new byte[] {1, 2, 3, 4});
         writer.grow(4);
         writer.append(source, 0, 4);
-        assertThat(writer.written(6)).isFalse();
+        assertThat(writer.onWritten(6)).isFalse();
         assertThat(bytesOf(writer.unwritten())).containsExactly(3, 4);
-        assertThat(writer.written(2)).isTrue();
+        assertThat(writer.onWritten(2)).isTrue();
         assertThat(writer.isEmpty()).isTrue();
     }
 
     @Test
-    void shouldKeepWhatWaitsWhenItGrows() {
+    void shouldKeepBufferedBytesWhenGrowing() {
         final FrameWriter writer = FrameWriter.direct(64 << 10);
         for (int i = 0; i < 1_000; i++) {
             source.putInt(0, i);
@@ -82,24 +82,24 @@ class FrameWriterTest {
     }
 
     @Test
-    void shouldKnowItsOwnIntroductionAndNoOther() {
-        final byte[] ours = Framing.introduction(1 << 20);
-        assertThat(ours).hasSize(Framing.INTRODUCTION_BYTES);
-        for (int known = 0; known < ours.length; known++) {
-            final byte[] start = Arrays.copyOf(ours, known);
-            assertThat(check(start, ours)).isEqualTo(Framing.Introduction.INCOMPLETE);
+    void shouldAcceptOnlyMatchingPreface() {
+        final byte[] preface = Framing.preface(1 << 20);
+        assertThat(preface).hasSize(Framing.PREFACE_BYTES);
+        for (int prefixLength = 0; prefixLength < preface.length; prefixLength++) {
+            final byte[] start = Arrays.copyOf(preface, prefixLength);
+            assertThat(check(start, preface)).isEqualTo(PrefaceStatus.INCOMPLETE);
         }
-        assertThat(check(ours, ours)).isEqualTo(Framing.Introduction.VALID);
-        assertThat(check(Framing.introduction(2 << 20), ours)).isEqualTo(Framing.Introduction.WRONG);
-        assertThat(check(new byte[] {'F', 'X'}, ours)).isEqualTo(Framing.Introduction.WRONG);
-        assertThat(check(new byte[] {5, 0, 0, 0}, ours)).isEqualTo(Framing.Introduction.WRONG);
+        assertThat(check(preface, preface)).isEqualTo(PrefaceStatus.VALID);
+        assertThat(check(Framing.preface(2 << 20), preface)).isEqualTo(PrefaceStatus.INVALID);
+        assertThat(check(new byte[] {'F', 'X'}, preface)).isEqualTo(PrefaceStatus.INVALID);
+        assertThat(check(new byte[] {5, 0, 0, 0}, preface)).isEqualTo(PrefaceStatus.INVALID);
     }
 
-    private static Framing.Introduction check(final byte[] received, final byte[] expected) {
+    private static PrefaceStatus check(final byte[] received, final byte[] expected) {
         final ReceiveBuffer in = ReceiveBuffer.onHeap(16);
-        in.room().put(received);
-        in.filled(received.length);
-        return Framing.check(in, expected);
+        in.writableBuffer().put(received);
+        in.advanceWriterIndex(received.length);
+        return Framing.checkPreface(in, expected);
     }
 
     private static byte[] bytesOf(final ByteBuffer buffer) {

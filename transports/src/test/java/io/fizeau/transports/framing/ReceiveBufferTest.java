@@ -7,27 +7,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReceiveBufferTest {
-    private static final int ANNOUNCED = 1 << 20;
-    private static final int MOST_GROWTHS = 40;
+    private static final int ANNOUNCED_BYTES = 1 << 20;
+    private static final int MAX_GROWTHS = 40;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 100, 1_500, 65_536, ANNOUNCED})
-    void shouldHoldAtMostTwiceWhatHasComeWhateverIsAnnounced(final int longestPiece) {
+    @ValueSource(ints = {1, 100, 1_500, 65_536, ANNOUNCED_BYTES})
+    void shouldGrowToAtMostTwiceTheReceivedBytes(final int maxChunkBytes) {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
         final ReceiveBuffer in = ReceiveBuffer.direct(0);
         int growths = 0;
-        int came = 0;
-        while (came < ANNOUNCED) {
+        int receivedBytes = 0;
+        while (receivedBytes < ANNOUNCED_BYTES) {
             final int before = in.capacity();
-            in.makeRoomTowards(ANNOUNCED - came);
+            in.growTowards(ANNOUNCED_BYTES - receivedBytes);
             growths += in.capacity() > before ? 1 : 0;
-            assertThat(in.capacity()).as("seed %d, %d came", seed, came).isLessThanOrEqualTo(Math.max(1, 2 * came));
-            came += put(in, came, 1 + random.nextInt(longestPiece));
+            assertThat(in.capacity())
+                    .as("seed %d, %d came", seed, receivedBytes)
+                    .isLessThanOrEqualTo(Math.max(1, 2 * receivedBytes));
+            receivedBytes += put(in, receivedBytes, 1 + random.nextInt(maxChunkBytes));
         }
-        assertThat(growths).as("seed %d", seed).isLessThan(MOST_GROWTHS);
-        assertThat(in.available()).isEqualTo(ANNOUNCED);
-        for (int i = 0; i < ANNOUNCED; i++) {
+        assertThat(growths).as("seed %d", seed).isLessThan(MAX_GROWTHS);
+        assertThat(in.available()).isEqualTo(ANNOUNCED_BYTES);
+        for (int i = 0; i < ANNOUNCED_BYTES; i++) {
             if (in.peek(i) != (byte) i) {
                 assertThat(in.peek(i)).as("seed %d, byte %d", seed, i).isEqualTo((byte) i);
             }
@@ -35,30 +37,30 @@ class ReceiveBufferTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 1_000, ANNOUNCED / 2})
-    void shouldHaveRoomForAllOfTheNextMessageThatIsNoLonger(final int left) {
-        final ReceiveBuffer in = ReceiveBuffer.onHeap(ANNOUNCED);
-        put(in, 0, ANNOUNCED);
-        in.skip(ANNOUNCED - left);
+    @ValueSource(ints = {0, 1, 1_000, ANNOUNCED_BYTES / 2})
+    void shouldCompactInsteadOfGrowingWhenMessageFits(final int remainingBytes) {
+        final ReceiveBuffer in = ReceiveBuffer.onHeap(ANNOUNCED_BYTES);
+        put(in, 0, ANNOUNCED_BYTES);
+        in.skip(ANNOUNCED_BYTES - remainingBytes);
         final byte[] array = in.array();
-        in.makeRoomTowards(ANNOUNCED - left);
+        in.growTowards(ANNOUNCED_BYTES - remainingBytes);
         assertThat(in.array()).isSameAs(array);
-        assertThat(in.capacity() - in.end()).isGreaterThanOrEqualTo(ANNOUNCED - left);
-        for (int i = 0; i < left; i++) {
-            assertThat(in.peek(i)).isEqualTo((byte) (ANNOUNCED - left + i));
+        assertThat(in.capacity() - in.writerIndex()).isGreaterThanOrEqualTo(ANNOUNCED_BYTES - remainingBytes);
+        for (int i = 0; i < remainingBytes; i++) {
+            assertThat(in.peek(i)).isEqualTo((byte) (ANNOUNCED_BYTES - remainingBytes + i));
         }
     }
 
-    /** Puts as much as there is room for; each byte tells its place. */
+    /** Appends as many bytes as fit. Each byte is derived from its stream offset. */
     private static int put(final ReceiveBuffer in, final int from, final int wanted) {
-        final int count = Math.min(Math.min(wanted, ANNOUNCED - from), in.capacity() - in.end());
+        final int count = Math.min(Math.min(wanted, ANNOUNCED_BYTES - from), in.capacity() - in.writerIndex());
         assertThat(count).isPositive();
-        final byte[] piece = new byte[count];
+        final byte[] chunk = new byte[count];
         for (int i = 0; i < count; i++) {
-            piece[i] = (byte) (from + i);
+            chunk[i] = (byte) (from + i);
         }
-        in.room().put(piece);
-        in.filled(count);
+        in.writableBuffer().put(chunk);
+        in.advanceWriterIndex(count);
         return count;
     }
 }

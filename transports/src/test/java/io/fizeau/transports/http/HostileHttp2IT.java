@@ -17,10 +17,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The same over HTTP/2, where requests of friend and foe may share a connection. */
+/** Verifies that the HTTP/2 server rejects hostile peers without affecting valid clients. */
 @Timeout(60)
 class HostileHttp2IT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MESSAGE = 32 << 10;
     private static final String SPEC =
             "http2?maxMessage=32k&maxHeader=2k&connectTimeout=5s&requestTimeout=5s&liveness=60s";
@@ -29,83 +29,83 @@ class HostileHttp2IT {
     private static final int HEADERS = 1;
     private static final int CONTINUATION = 9;
 
-    private final HttpClient web =
+    private final HttpClient httpClient =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
 
     @Test
     void shouldRefuseASessionOverHttp1() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp old = new RawHttp(server.address())) {
-            old.post("/fizeau/open", Framing.introduction(MAX_MESSAGE));
-            assertThat(old.answer()).startsWith("HTTP/1.1 505");
-            assertThat(old.isEnded()).isTrue();
-            assertRefused(server, 1);
-            friend.roundTrip(32);
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttpClient http1Client = new RawHttpClient(server.address())) {
+            http1Client.post("/fizeau/open", Framing.preface(MAX_MESSAGE));
+            assertThat(http1Client.readResponse()).startsWith("HTTP/1.1 505");
+            assertThat(http1Client.awaitEndOfStream()).isTrue();
+            assertRejected(server, 1);
+            validClient.roundTrip(32);
         }
     }
 
     @Test
-    void shouldRefuseFramesThatAreNone() throws IOException {
+    void shouldRejectMalformedFrames() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp stranger = new RawHttp(server.address())) {
-            stranger.send(PREFACE).send(EMPTY_SETTINGS).send(new byte[] {127, 127, 127, 0, 0, 0, 0, 0, 1});
-            assertThat(stranger.isEnded()).isTrue();
-            assertRefused(server, 1);
-            friend.roundTrip(32);
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttpClient attacker = new RawHttpClient(server.address())) {
+            attacker.send(PREFACE).send(EMPTY_SETTINGS).send(new byte[] {127, 127, 127, 0, 0, 0, 0, 0, 1});
+            assertThat(attacker.awaitEndOfStream()).isTrue();
+            assertRejected(server, 1);
+            validClient.roundTrip(32);
         }
     }
 
     @Test
-    void shouldRefuseAHeaderThatNeverEnds() throws IOException {
+    void shouldRejectContinuationFlood() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp stranger = new RawHttp(server.address())) {
-            stranger.send(PREFACE).send(EMPTY_SETTINGS).send(frame(HEADERS, 1024));
-            // Several times what the buffers of two sockets take while the server has no processor.
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttpClient attacker = new RawHttpClient(server.address())) {
+            attacker.send(PREFACE).send(EMPTY_SETTINGS).send(frame(HEADERS, 1024));
+            // Several times the capacity of both socket buffers, in case the server is preempted.
             int framesLeft = 64 << 10;
-            while (framesLeft > 0 && stranger.tries(frame(CONTINUATION, 1024))) {
+            while (framesLeft > 0 && attacker.trySend(frame(CONTINUATION, 1024))) {
                 framesLeft--;
             }
             assertThat(framesLeft).isPositive();
-            assertThat(stranger.isEnded()).isTrue();
-            assertRefused(server, 1);
-            friend.roundTrip(32);
+            assertThat(attacker.awaitEndOfStream()).isTrue();
+            assertRejected(server, 1);
+            validClient.roundTrip(32);
         }
     }
 
     @Test
-    void shouldNotWaitForAConnectionThatNeverBegins() throws IOException {
+    void shouldTimeOutIncompletePreface() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp stranger = new RawHttp(server.address())) {
-            stranger.send(PREFACE.substring(0, 10));
-            assertThat(stranger.isEnded()).isTrue();
-            assertRefused(server, 1);
-            friend.roundTrip(32);
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttpClient attacker = new RawHttpClient(server.address())) {
+            attacker.send(PREFACE.substring(0, 10));
+            assertThat(attacker.awaitEndOfStream()).isTrue();
+            assertRejected(server, 1);
+            validClient.roundTrip(32);
         }
     }
 
-    /** By hand, because later clients of the JDK keep to the limit that they are told. */
+    /** Uses raw frames, because newer JDK clients respect the advertised header limit. */
     @Test
-    void shouldRefuseAHeaderThatIsTooLong() throws IOException {
+    void shouldRejectOversizedHeader() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp2 stranger = new RawHttp2(server.address())) {
-            final int unused = stranger.request("GET", "/fizeau", 80, new byte[0]);
-            assertRefused(server, 1);
-            friend.roundTrip(32);
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttp2Client attacker = new RawHttp2Client(server.address())) {
+            final int unused = attacker.request("GET", "/fizeau", 80, new byte[0]);
+            assertRejected(server, 1);
+            validClient.roundTrip(32);
         }
     }
 
     @Test
-    void shouldRefuseABodyThatIsHuge() throws Exception {
+    void shouldRejectOversizedBody() throws Exception {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened()) {
-            greet(server.address());
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen()) {
+            probe(server.address());
             final HttpResponse<String> opened =
-                    post(uri(server.address(), "/fizeau/open"), Framing.introduction(MAX_MESSAGE));
+                    post(uri(server.address(), "/fizeau/open"), Framing.preface(MAX_MESSAGE));
             assertThat(opened.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(opened.statusCode()).isEqualTo(201);
             try {
@@ -113,20 +113,21 @@ class HostileHttp2IT {
                                 .statusCode())
                         .isEqualTo(413);
             } catch (final IOException expected) {
-                // The stream was reset before the answer was read.
+                // The stream was reset before the response was read.
             }
-            assertRefused(server, 1);
-            await().atMost(PATIENCE).until(() -> server.ends().contains(CloseReason.PROTOCOL_ERROR));
-            friend.roundTrip(32);
+            assertRejected(server, 1);
+            await().atMost(TIMEOUT).until(() -> server.closeReasons().contains(CloseReason.PROTOCOL_ERROR));
+            validClient.roundTrip(32);
         }
     }
 
-    private void greet(final Address address) throws Exception {
-        web.send(HttpRequest.newBuilder(uri(address, "/fizeau")).GET().build(), HttpResponse.BodyHandlers.discarding());
+    private void probe(final Address address) throws Exception {
+        httpClient.send(
+                HttpRequest.newBuilder(uri(address, "/fizeau")).GET().build(), HttpResponse.BodyHandlers.discarding());
     }
 
     private HttpResponse<String> post(final URI uri, final byte[] body) throws Exception {
-        return web.send(
+        return httpClient.send(
                 HttpRequest.newBuilder(uri)
                         .timeout(Duration.ofSeconds(3))
                         .POST(HttpRequest.BodyPublishers.ofByteArray(body))
@@ -147,9 +148,9 @@ class HostileHttp2IT {
         return frame;
     }
 
-    private static void assertRefused(final EchoServer server, final int count) {
-        await().atMost(PATIENCE).until(() -> server.listener().rejectedCount() == count);
-        await().atMost(PATIENCE).until(() -> !server.errors().isEmpty());
+    private static void assertRejected(final EchoServer server, final int count) {
+        await().atMost(TIMEOUT).until(() -> server.listener().rejectedCount() == count);
+        await().atMost(TIMEOUT).until(() -> !server.errors().isEmpty());
         assertThat(server.errors())
                 .allSatisfy(error -> assertThat(error)
                         .hasMessageStartingWith("http2 refused 127.0.0.1:")

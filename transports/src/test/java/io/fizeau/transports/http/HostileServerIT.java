@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.transport.CloseReason;
-import io.fizeau.transports.tls.RefusedClient;
+import io.fizeau.transports.tls.RejectedClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A connecting end leaves a server that answers what no listening end of ours would, and says so. */
+/** Verifies that a client closes the connection and reports an error when the server sends invalid responses. */
 @Timeout(60)
 class HostileServerIT {
-    private static final int LEFT_MS = 3_000;
-    private static final String NAME = "AAAAAAAAAAAAAAAAAAAAAA";
-    private static final String OPENED = "HTTP/1.1 201 Created\r\nContent-Length: 22\r\n\r\n" + NAME;
+    private static final int READ_TIMEOUT_MS = 3_000;
+    private static final String SESSION_ID = "AAAAAAAAAAAAAAAAAAAAAA";
+    private static final String OPEN_RESPONSE = "HTTP/1.1 201 Created\r\nContent-Length: 22\r\n\r\n" + SESSION_ID;
 
     static Stream<Arguments> answers() {
         return Stream.of("http1?client=plain", "http1")
@@ -34,29 +34,28 @@ class HostileServerIT {
                         Arguments.of(spec, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n", ""),
                         Arguments.of(spec, "HTTP/1.1 302 Found\r\nLocation: /\r\nContent-Length: 0\r\n\r\n", ""),
                         Arguments.of(spec, "HTTP/1.1 201 Created\r\nContent-Length: 3\r\n\r\nabc", ""),
-                        Arguments.of(spec, OPENED, "HTTP/1.1 500 Broken\r\nContent-Length: 0\r\n\r\n"),
+                        Arguments.of(spec, OPEN_RESPONSE, "HTTP/1.1 500 Broken\r\nContent-Length: 0\r\n\r\n"),
                         Arguments.of(
                                 spec,
-                                OPENED,
+                                OPEN_RESPONSE,
                                 "HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\n\u00ff\u00ff\u00ff\u007fabcd"),
                         Arguments.of(
                                 spec,
-                                OPENED,
+                                OPEN_RESPONSE,
                                 "HTTP/1.1 200 OK\r\nContent-Length: 90000000\r\n\r\n" + "\0".repeat(4 << 20))));
     }
 
     @ParameterizedTest
     @MethodSource("answers")
-    void shouldLeaveAServerThatAnswersWrongly(final String spec, final String first, final String second)
-            throws Exception {
+    void shouldCloseOnInvalidResponse(final String spec, final String first, final String second) throws Exception {
         final Thread server;
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             server = new Thread(() -> serve(listener, first, second));
             server.start();
-            try (RefusedClient client =
-                    new RefusedClient(spec, HostPort.of((InetSocketAddress) listener.getLocalSocketAddress()))) {
-                assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-                assertThat(client.complaints())
+            try (RejectedClient client =
+                    new RejectedClient(spec, HostPort.of((InetSocketAddress) listener.getLocalSocketAddress()))) {
+                assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+                assertThat(client.errorMessages())
                         .singleElement()
                         .satisfies(line -> assertThat(line)
                                 .contains("http1 refused 127.0.0.1:")
@@ -68,28 +67,28 @@ class HostileServerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"http1?client=plain&connectTimeout=300ms", "http1?connectTimeout=300ms"})
-    void shouldNotWaitForAServerThatNeverAnswers(final String spec) throws Exception {
+    void shouldTimeOutWhenServerNeverResponds(final String spec) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                RefusedClient client =
-                        new RefusedClient(spec, HostPort.of((InetSocketAddress) listener.getLocalSocketAddress()))) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.UNREACHABLE);
+                RejectedClient client =
+                        new RejectedClient(spec, HostPort.of((InetSocketAddress) listener.getLocalSocketAddress()))) {
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.UNREACHABLE);
         }
     }
 
-    /** Answers each request on a connection, whatever it is: the first of all with one answer, those after it with another. */
+    /** Responds to the first request with {@code first} and to all later ones with {@code second}. */
     private static void serve(final ServerSocket listener, final String first, final String second) {
-        String answer = first;
+        String response = first;
         while (!listener.isClosed()) {
             try (Socket peer = listener.accept()) {
-                // The JDK's client of release 17 leaves the connection open whose answer it does not read to the end.
-                peer.setSoTimeout(LEFT_MS);
+                // The JDK 17 client leaves a connection open if it does not read the response completely.
+                peer.setSoTimeout(READ_TIMEOUT_MS);
                 final byte[] request = new byte[64 << 10];
                 while (peer.getInputStream().read(request) > 0) {
-                    peer.getOutputStream().write(answer.getBytes(ISO_8859_1));
-                    answer = second;
+                    peer.getOutputStream().write(response.getBytes(ISO_8859_1));
+                    response = second;
                 }
             } catch (final SocketException | SocketTimeoutException expected) {
-                // The peer has left, or the test is over.
+                // The peer has disconnected, or the test is over.
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }

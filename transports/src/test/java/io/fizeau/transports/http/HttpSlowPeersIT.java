@@ -10,71 +10,71 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who has asked for something once is trusted no longer than requestTimeout with what he asks next. */
+/** Verifies that {@code requestTimeout} also applies to connections that have already sent a valid request. */
 @Timeout(60)
 class HttpSlowPeersIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration THRICE_REQUEST_TIMEOUT = Duration.ofSeconds(3);
     private static final String SPEC =
             "http1?maxMessage=32k&connectTimeout=60s&requestTimeout=1s&liveness=60s&client=plain";
-    private static final String GET = "GET /fizeau HTTP/1.1" + RawHttp.HEAD_END;
+    private static final String GET = "GET /fizeau HTTP/1.1" + RawHttpClient.HOST_HEADER;
 
     @Test
-    void shouldNotWaitForALaterHeadThatTrickles() throws IOException {
+    void shouldTimeOutSlowHeaderOfLaterRequest() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp peer = new RawHttp(server.address())) {
-            proven(peer);
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttpClient peer = new RawHttpClient(server.address())) {
+            sendValidRequest(peer);
             peer.send(GET + "X: y");
-            await().atMost(PATIENCE).until(() -> {
-                peer.tries(new byte[] {'z'});
+            await().atMost(TIMEOUT).until(() -> {
+                peer.trySend(new byte[] {'z'});
                 return server.listener().rejectedCount() == 1;
             });
-            assertThat(peer.isEnded()).isTrue();
-            assertNamed(server, "header");
-            friend.roundTrip(32);
+            assertThat(peer.awaitEndOfStream()).isTrue();
+            assertReported(server, "header");
+            validClient.roundTrip(32);
         }
     }
 
     @Test
-    void shouldNotWaitForAnIntroductionThatNeverEnds() throws IOException {
+    void shouldTimeOutIncompletePreface() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                EchoClient friend = new EchoClient(SPEC, server.address()).opened();
-                RawHttp peer = new RawHttp(server.address())) {
-            proven(peer);
-            peer.send("POST /fizeau/open HTTP/1.1" + RawHttp.HEAD_END + "Content-Length: 8\r\n\r\nF");
-            assertThat(peer.answer()).startsWith("HTTP/1.1 408");
-            assertThat(peer.isEnded()).isTrue();
-            await().atMost(PATIENCE).until(() -> server.listener().rejectedCount() == 1);
-            assertNamed(server, "408");
-            friend.roundTrip(32);
+                EchoClient validClient = new EchoClient(SPEC, server.address()).awaitOpen();
+                RawHttpClient peer = new RawHttpClient(server.address())) {
+            sendValidRequest(peer);
+            peer.send("POST /fizeau/open HTTP/1.1" + RawHttpClient.HOST_HEADER + "Content-Length: 8\r\n\r\nF");
+            assertThat(peer.readResponse()).startsWith("HTTP/1.1 408");
+            assertThat(peer.awaitEndOfStream()).isTrue();
+            await().atMost(TIMEOUT).until(() -> server.listener().rejectedCount() == 1);
+            assertReported(server, "408");
+            validClient.roundTrip(32);
         }
     }
 
     @Test
-    void shouldKeepAConnectionThatOnlyWaitsBetweenRequests() throws IOException {
+    void shouldKeepConnectionThatIsIdleBetweenRequests() throws IOException {
         try (EchoServer server = new EchoServer(SPEC);
-                RawHttp peer = new RawHttp(server.address())) {
-            proven(peer);
+                RawHttpClient peer = new RawHttpClient(server.address())) {
+            sendValidRequest(peer);
             await().during(THRICE_REQUEST_TIMEOUT)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> server.listener().rejectedCount() == 0);
-            proven(peer);
+            sendValidRequest(peer);
             assertThat(server.listener().rejectedCount()).isZero();
         }
     }
 
-    private static void proven(final RawHttp peer) throws IOException {
+    private static void sendValidRequest(final RawHttpClient peer) throws IOException {
         peer.send(GET + "\r\n");
-        assertThat(peer.answer()).startsWith("HTTP/1.1 200");
+        assertThat(peer.readResponse()).startsWith("HTTP/1.1 200");
     }
 
-    private static void assertNamed(final EchoServer server, final String why) {
-        await().atMost(PATIENCE).until(() -> !server.errors().isEmpty());
+    private static void assertReported(final EchoServer server, final String reason) {
+        await().atMost(TIMEOUT).until(() -> !server.errors().isEmpty());
         assertThat(server.errors())
                 .allSatisfy(error -> assertThat(error)
                         .hasMessageStartingWith("http1 refused 127.0.0.1:")
-                        .hasMessageContaining(why)
+                        .hasMessageContaining(reason)
                         .hasMessageNotContaining("\n"));
     }
 }

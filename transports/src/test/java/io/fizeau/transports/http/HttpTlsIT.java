@@ -7,7 +7,7 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.transports.EchoClient;
 import io.fizeau.transports.EchoServer;
 import io.fizeau.transports.keys.TestKeys;
-import io.fizeau.transports.tls.RefusedClient;
+import io.fizeau.transports.tls.RejectedClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** HTTP over TLS: works between friends, and refuses, counts and names whoever is none. */
+/** Verifies that HTTP over TLS accepts trusted peers, and rejects, counts and reports all others. */
 @Timeout(60)
 class HttpTlsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final Path OURS = TestKeys.folder();
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Path KEYS = TestKeys.directory();
 
     static Stream<String> transports() {
         return Stream.of(
@@ -36,13 +36,13 @@ class HttpTlsIT {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldCarryMessagesBetweenFriends(final String transport) {
-        final String mutual = transport + "clientAuth=true&keys=" + OURS;
+    void shouldExchangeMessagesWithMutualTls(final String transport) {
+        final String mutual = transport + "clientAuth=true&keys=" + KEYS;
         try (EchoServer server = new EchoServer(mutual);
-                EchoClient friend = new EchoClient(mutual, server.address()).opened()) {
-            friend.roundTrip(32);
-            friend.roundTrip(200_000);
-            friend.roundTrip(1 << 20);
+                EchoClient validClient = new EchoClient(mutual, server.address()).awaitOpen()) {
+            validClient.roundTrip(32);
+            validClient.roundTrip(200_000);
+            validClient.roundTrip(1 << 20);
             assertThat(server.errors()).isEmpty();
         }
     }
@@ -50,10 +50,11 @@ class HttpTlsIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldRefuseAServerWhoseCertificateIsNotTrusted(final String transport) {
-        try (EchoServer server = new EchoServer(transport + "keys=" + OURS);
-                RefusedClient client = new RefusedClient(transport + "keys=" + TestKeys.foreign(), server.address())) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.complaints(), "is not one that this end trusts");
+        try (EchoServer server = new EchoServer(transport + "keys=" + KEYS);
+                RejectedClient client =
+                        new RejectedClient(transport + "keys=" + TestKeys.foreign(), server.address())) {
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            assertOneLine(client.errorMessages(), "is not one that this end trusts");
             assertRejected(server, "");
         }
     }
@@ -62,108 +63,111 @@ class HttpTlsIT {
     @MethodSource("transports")
     void shouldRefuseAServerWhoseCertificateHasExpired(final String transport) {
         try (EchoServer server = new EchoServer(transport + "keys=" + TestKeys.expired());
-                RefusedClient client = new RefusedClient(transport + "keys=" + TestKeys.expired(), server.address())) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.complaints(), "expired on");
+                RejectedClient client =
+                        new RejectedClient(transport + "keys=" + TestKeys.expired(), server.address())) {
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            assertOneLine(client.errorMessages(), "expired on");
             assertRejected(server, "");
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseAClientWithoutACertificateWhereOneIsAskedFor(final String transport) {
-        final String mutual = transport + "clientAuth=true&keys=" + OURS;
+    void shouldRejectClientWithoutRequiredCertificate(final String transport) {
+        final String mutual = transport + "clientAuth=true&keys=" + KEYS;
         try (EchoServer server = new EchoServer(mutual);
-                EchoClient friend = new EchoClient(mutual, server.address()).opened();
-                RefusedClient client = new RefusedClient(transport + "keys=" + OURS, server.address())) {
-            assertThat(client.awaitEnd()).isNotIn(CloseReason.LOCAL, CloseReason.FAILED);
+                EchoClient validClient = new EchoClient(mutual, server.address()).awaitOpen();
+                RejectedClient client = new RejectedClient(transport + "keys=" + KEYS, server.address())) {
+            assertThat(client.awaitClose()).isNotIn(CloseReason.LOCAL, CloseReason.FAILED);
             assertRejected(server, "it showed no certificate");
-            friend.roundTrip(32);
-            assertThat(server.ends()).as("the handler never met it").isEmpty();
+            validClient.roundTrip(32);
+            assertThat(server.closeReasons())
+                    .as("the handler never saw the connection")
+                    .isEmpty();
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseWhoSpeaksNoTls(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    void shouldRejectCleartextClient(final String transport) throws IOException {
+        final String spec = transport + "keys=" + KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                RawHttp plain = new RawHttp(server.address())) {
-            plain.send("GET /fizeau HTTP/1.1" + RawHttp.HEAD_END + "\r\n");
-            assertThat(plain.isEnded()).isTrue();
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                RawHttpClient plain = new RawHttpClient(server.address())) {
+            plain.send("GET /fizeau HTTP/1.1" + RawHttpClient.HOST_HEADER + "\r\n");
+            assertThat(plain.awaitEndOfStream()).isTrue();
             assertRejected(server, "it does not speak TLS");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldNotBelieveAServerThatSpeaksNoTls(final String transport) {
-        final String clear = transport.replace("tls=true&", "").replaceAll("&$", "");
-        try (EchoServer server = new EchoServer(clear);
-                EchoClient friend = new EchoClient(clear, server.address()).opened();
-                RefusedClient client = new RefusedClient(transport + "keys=" + OURS, server.address())) {
-            assertThat(client.awaitEnd()).isIn(CloseReason.PROTOCOL_ERROR, CloseReason.UNREACHABLE);
+    void shouldRejectCleartextServer(final String transport) {
+        final String cleartextSpec = transport.replace("tls=true&", "").replaceAll("&$", "");
+        try (EchoServer server = new EchoServer(cleartextSpec);
+                EchoClient validClient = new EchoClient(cleartextSpec, server.address()).awaitOpen();
+                RejectedClient client = new RejectedClient(transport + "keys=" + KEYS, server.address())) {
+            assertThat(client.awaitClose()).isIn(CloseReason.PROTOCOL_ERROR, CloseReason.UNREACHABLE);
             assertRejected(server, "");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseAClientOfAnOlderTls(final String transport) throws Exception {
-        final String spec = transport + "keys=" + OURS;
+    void shouldRejectTls12Client(final String transport) throws Exception {
+        final String spec = transport + "keys=" + KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                Socket below = RawHttp.connect(server.address());
-                SSLSocket old =
-                        (SSLSocket) SSLContext.getDefault().getSocketFactory().createSocket(below, null, -1, true)) {
-            old.setEnabledProtocols(new String[] {"TLSv1.2"});
-            assertThatHandshakeFails(old);
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                Socket tcpSocket = RawHttpClient.connect(server.address());
+                SSLSocket tls12Socket = (SSLSocket)
+                        SSLContext.getDefault().getSocketFactory().createSocket(tcpSocket, null, -1, true)) {
+            tls12Socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            assertThatHandshakeFails(tls12Socket);
             assertRejected(server, "it does not speak TLS 1.3");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldNotWaitForAHandshakeWithoutEnd(final String transport) throws IOException {
-        final String spec = transport.replace("30s", "4s") + "keys=" + OURS;
+    void shouldTimeOutIncompleteHandshake(final String transport) throws IOException {
+        final String spec = transport.replace("30s", "4s") + "keys=" + KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                RawHttp stranger = new RawHttp(server.address())) {
-            stranger.send(new byte[] {22, 3, 1, 0x40, 0, 1});
-            assertThat(stranger.isEnded()).isTrue();
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                RawHttpClient attacker = new RawHttpClient(server.address())) {
+            attacker.send(new byte[] {22, 3, 1, 0x40, 0, 1});
+            assertThat(attacker.awaitEndOfStream()).isTrue();
             assertRejected(server, "");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
-    private static void assertRejected(final EchoServer server, final String why) {
-        await().atMost(PATIENCE).until(() -> server.listener().rejectedCount() == 1);
-        await().atMost(PATIENCE).until(() -> !server.errors().isEmpty());
+    private static void assertRejected(final EchoServer server, final String reason) {
+        await().atMost(TIMEOUT).until(() -> server.listener().rejectedCount() == 1);
+        await().atMost(TIMEOUT).until(() -> !server.errors().isEmpty());
         assertThat(server.errors())
                 .singleElement()
                 .satisfies(error -> assertThat(error)
                         .hasMessageContaining(" refused 127.0.0.1:")
-                        .hasMessageContaining(why)
+                        .hasMessageContaining(reason)
                         .hasMessageNotContaining("\n"));
     }
 
-    private static void assertOneLine(final List<String> complaints, final String why) {
-        assertThat(complaints)
+    private static void assertOneLine(final List<String> errors, final String reason) {
+        assertThat(errors)
                 .singleElement()
-                .satisfies(line -> assertThat(line).contains(why).doesNotContain("\n"));
+                .satisfies(line -> assertThat(line).contains(reason).doesNotContain("\n"));
     }
 
-    private static void assertThatHandshakeFails(final SSLSocket old) throws IOException {
-        old.setSoTimeout((int) PATIENCE.toMillis());
+    private static void assertThatHandshakeFails(final SSLSocket tls12Socket) throws IOException {
+        tls12Socket.setSoTimeout((int) TIMEOUT.toMillis());
         try {
-            old.startHandshake();
+            tls12Socket.startHandshake();
         } catch (final SSLException | java.net.SocketException e) {
             return;
         }
-        throw new AssertionError("TLS 1.2 was spoken");
+        throw new AssertionError("the TLS 1.2 handshake succeeded");
     }
 }

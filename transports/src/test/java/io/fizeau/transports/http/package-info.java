@@ -1,2 +1,2 @@
-/** Messages over HTTP, tried by the kit and by peers that mean no good. */
+/** Conformance and hostile-peer tests of the HTTP transports. */
 package io.fizeau.transports.http;

@@ -1,6 +1,5 @@
 package io.fizeau.transports.keys;
 
-import io.fizeau.transports.keys.KeyFolder.OwnerOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,49 +11,49 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Folders of keys for tests, each made when it is first asked for, in a temporary folder that goes with the JVM. Thread-safe.
+ * Key directories for tests, created lazily in temporary directories that are deleted on JVM exit. Thread-safe.
  *
- * <p>In a spec string: {@code "tls-nio?keys=" + TestKeys.folder()}.
+ * <p>In a spec string: {@code "tls-nio?keys=" + TestKeys.directory()}.
  */
 public final class TestKeys {
-    private static final Map<String, Path> MADE = new ConcurrentHashMap<>();
+    private static final Map<String, Path> DIRECTORIES = new ConcurrentHashMap<>();
 
     private TestKeys() {}
 
-    /** The keys that both ends of a test share. */
-    public static Path folder() {
-        return made("ours", KeyRequest.DEFAULT);
+    /** Returns the keys that both sides of a test share. */
+    public static Path directory() {
+        return getOrCreate("ours", CertificateValidity.DEFAULT);
     }
 
-    /** Keys of somebody else: whole and valid, and trusted by nobody here. */
+    /** Returns valid but untrusted keys. */
     public static Path foreign() {
-        return made("foreign", KeyRequest.DEFAULT);
+        return getOrCreate("foreign", CertificateValidity.DEFAULT);
     }
 
-    /** Keys whose certificate has expired. */
+    /** Returns keys with an expired certificate. */
     public static Path expired() {
-        return made("expired", new KeyRequest(-10, 2));
+        return getOrCreate("expired", new CertificateValidity(-10, 2));
     }
 
-    /** Keys whose certificate is not valid yet. */
-    public static Path early() {
-        return made("early", new KeyRequest(10, 2));
+    /** Returns keys whose certificate is not valid yet. */
+    public static Path notYetValid() {
+        return getOrCreate("early", new CertificateValidity(10, 2));
     }
 
-    /** The same keys as in another folder, whose holder trusts ours: we do not trust him for that. */
+    /** Returns a copy of the given keys that trusts the shared test certificate. The trust is one-way. */
     public static Path trusting(final Path keys) {
-        return MADE.computeIfAbsent("trusting-" + keys.getFileName(), any -> {
+        return DIRECTORIES.computeIfAbsent("trusting-" + keys.getFileName(), any -> {
             try {
-                final Path copy = temporary().resolve(keys.getFileName());
-                Files.createDirectory(copy, OwnerOnly.folder());
+                final Path copy = createTempDirectory().resolve(keys.getFileName());
+                Files.createDirectory(copy, OwnerOnlyFiles.directoryAttribute());
                 try (Stream<Path> files = Files.list(keys)) {
                     for (final Path file : files.toList()) {
                         Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
                     }
                 }
                 Files.copy(
-                        folder().resolve(KeyFolder.CERTIFICATE),
-                        copy.resolve(KeyFolder.PEERS),
+                        directory().resolve(KeyDirectory.CERTIFICATE_FILE),
+                        copy.resolve(KeyDirectory.PEERS_FILE),
                         StandardCopyOption.COPY_ATTRIBUTES);
                 return copy;
             } catch (final IOException e) {
@@ -63,26 +62,26 @@ public final class TestKeys {
         });
     }
 
-    private static Path temporary() throws IOException {
-        final Path above = Files.createTempDirectory("fizeau-keys");
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(above)));
-        return above;
+    private static Path createTempDirectory() throws IOException {
+        final Path root = Files.createTempDirectory("fizeau-keys");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteRecursively(root)));
+        return root;
     }
 
-    private static Path made(final String name, final KeyRequest request) {
-        return MADE.computeIfAbsent(name, any -> {
+    private static Path getOrCreate(final String name, final CertificateValidity validity) {
+        return DIRECTORIES.computeIfAbsent(name, any -> {
             try {
-                final Path folder = temporary().resolve(name);
-                KeyMaker.makeIfAbsent(folder, request);
-                return folder;
+                final Path directory = createTempDirectory().resolve(name);
+                KeyDirectoryGenerator.generateIfAbsent(directory, validity);
+                return directory;
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
     }
 
-    private static void remove(final Path above) {
-        try (Stream<Path> all = Files.walk(above)) {
+    private static void deleteRecursively(final Path root) {
+        try (Stream<Path> all = Files.walk(root)) {
             for (final Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }

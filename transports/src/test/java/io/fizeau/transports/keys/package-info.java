@@ -1,4 +1,4 @@
-/** Tests of what their package says. */
+/** Tests of the key directory. */
 @NullMarked
 package io.fizeau.transports.keys;
 

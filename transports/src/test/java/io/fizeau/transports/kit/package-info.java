@@ -1,4 +1,4 @@
-/** The proof of what the kit can prove only where there is a transport that crosses processes. */
+/** Tests of the TCK that need a cross-process transport. */
 @NullMarked
 package io.fizeau.transports.kit;
 

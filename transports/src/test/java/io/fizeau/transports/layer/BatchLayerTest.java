@@ -29,17 +29,19 @@ class BatchLayerTest {
     private final AtomicReference<Node> polled = new AtomicReference<>();
     private final AtomicReference<Thread> poller = new AtomicReference<>();
 
-    /** A send may wait for the peer, and the peer for a poll. */
+    /** A send from the poll could deadlock: the send waits for the peer, and the peer for a poll. */
     @Test
-    void shouldNotSendFromAPollThatBeginsJustBeforeTheThreadForBatches() throws Exception {
-        final ConfiguredTransport listening = Transports.installed().resolve("tcp-nio+batch");
-        final ConfiguredTransport connecting = Transports.installed().resolve("tcp-nio?driving=own+batch?delay=1us");
-        try (Node server = listening.open(NodeContext.named("server", error -> {}));
-                Listener listener = server.listen(listening.loopbackAddress(), (connection, buffer, offset, length) -> {
-                    received.incrementAndGet();
-                    return Delivery.CONSUMED;
-                });
-                Node client = connecting.open(new NodeContext("client", this::newThread, error -> {}))) {
+    void shouldNotSendFromPollThatRacesWithFlusherStart() throws Exception {
+        final ConfiguredTransport serverTransport = Transports.installed().resolve("tcp-nio+batch");
+        final ConfiguredTransport clientTransport =
+                Transports.installed().resolve("tcp-nio?threading=internal+batch?delay=1us");
+        try (Node server = serverTransport.open(NodeContext.named("server", error -> {}));
+                Listener listener =
+                        server.listen(serverTransport.loopbackAddress(), (connection, buffer, offset, length) -> {
+                            received.incrementAndGet();
+                            return Delivery.CONSUMED;
+                        });
+                Node client = clientTransport.open(new NodeContext("client", this::newThread, error -> {}))) {
             final Connection connection =
                     client.connect(listener.address(), (from, buffer, offset, length) -> Delivery.CONSUMED);
             await().until(() -> server.poll(1) >= 0 && connection.state() == ConnectionState.OPEN);
@@ -55,36 +57,37 @@ class BatchLayerTest {
         }
     }
 
-    /** Waiting for a lock takes the wake-up that was meant for whoever waits next. */
+    /** Waiting for a lock can consume the unpark permit that was meant to stop the flusher. */
     @Test
-    void shouldEndItsThreadAlthoughASendTookTheWakeUp() throws Exception {
-        final ConfiguredTransport transport = Transports.installed().resolve("tcp-nio?driving=own");
+    void shouldStopFlusherWhenSendConsumesUnparkPermit() throws Exception {
+        final ConfiguredTransport transport = Transports.installed().resolve("tcp-nio?threading=internal");
         final BatchLayer layer = new BatchLayer();
         try (Node server = transport.open(NodeContext.named("server", error -> {}));
                 Listener listener = server.listen(
                         transport.loopbackAddress(), (connection, buffer, offset, length) -> Delivery.CONSUMED)) {
-            final WakeUpTaker below = new WakeUpTaker(transport.open(NodeContext.named("below", error -> {})));
+            final PermitConsumingNode below =
+                    new PermitConsumingNode(transport.open(NodeContext.named("below", error -> {})));
             final Node client = layer.wrap(
                     Settings.of("batch", layer.options(), Map.of()),
                     transport.guarantees(),
                     below,
                     NodeContext.named("client", error -> {}));
-            below.closing = new Thread(client::close);
+            below.closingThread = new Thread(client::close);
             final Connection connection =
                     client.connect(listener.address(), (from, buffer, offset, length) -> Delivery.CONSUMED);
             await().until(() -> connection.state() == ConnectionState.OPEN);
             assertThat(connection.send(new UnsafeBuffer(new byte[32]), 0, 32)).isEqualTo(SendStatus.ACCEPTED);
-            await().until(() -> below.closing.getState() == Thread.State.TERMINATED);
+            await().until(() -> below.closingThread.getState() == Thread.State.TERMINATED);
         }
     }
 
-    /** Passes everything on. When something is sent, it has its node closed first, and takes the wake-up of the sending thread. */
-    private static final class WakeUpTaker implements Node {
+    /** A delegating node whose send triggers a close and then consumes the sending thread's unpark permit. */
+    private static final class PermitConsumingNode implements Node {
         private final Node node;
         private volatile boolean isClosed;
-        private Thread closing;
+        private Thread closingThread;
 
-        WakeUpTaker(final Node node) {
+        PermitConsumingNode(final Node node) {
             this.node = node;
         }
 
@@ -98,8 +101,8 @@ class BatchLayerTest {
             final LayeredConnection connection = new LayeredConnection(handler) {
                 @Override
                 public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-                    closing.start();
-                    while (!isClosed || closing.getState() != Thread.State.WAITING) {
+                    closingThread.start();
+                    while (!isClosed || closingThread.getState() != Thread.State.WAITING) {
                         Thread.onSpinWait();
                     }
                     LockSupport.parkNanos(1);
@@ -127,7 +130,7 @@ class BatchLayerTest {
         }
     }
 
-    /** The one for batches comes late: it does nothing here. */
+    /** Replaces the flusher with a no-op thread, after starting a poll that blocks on the node's lock. */
     private Thread newThread(final Runnable task) {
         final Node client = polled.get();
         if (client == null) {

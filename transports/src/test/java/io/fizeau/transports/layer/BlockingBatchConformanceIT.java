@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** Where polls sleep, a thread sends the batches. */
+/** Runs the TCK for batching with blocking polls, which needs the flusher thread. */
 final class BlockingBatchConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

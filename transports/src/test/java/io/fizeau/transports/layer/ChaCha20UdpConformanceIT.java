@@ -3,10 +3,10 @@ package io.fizeau.transports.layer;
 import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.transports.keys.TestKeys;
 
-/** Sealed messages on a transport that may lose, repeat and reorder them. */
+/** Runs the TCK for ChaCha20-Poly1305 over a transport that may lose, duplicate and reorder messages. */
 final class ChaCha20UdpConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "udp?driving=caller+chacha20?keys=" + TestKeys.folder();
+        return "udp?threading=caller+chacha20?keys=" + TestKeys.directory();
     }
 }

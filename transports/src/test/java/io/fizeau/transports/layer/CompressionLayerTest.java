@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdDictTrainer;
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.memory.MemoryBudget;
@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CompressionLayerTest {
-    private static final int LONGEST_BYTES = 10_000;
+    private static final int MAX_MESSAGE_BYTES = 10_000;
     private static final UnsafeBuffer TEXT = text(0);
 
-    private final UnsafeBuffer sent = new UnsafeBuffer(new byte[2 * LONGEST_BYTES]);
+    private final UnsafeBuffer sent = new UnsafeBuffer(new byte[2 * MAX_MESSAGE_BYTES]);
     private final UnsafeBuffer received = new UnsafeBuffer(0, 0);
 
     private static UnsafeBuffer text(final int seed) {
@@ -49,7 +49,7 @@ class CompressionLayerTest {
                 (TransformLayer) Transports.installed().layers().get(name);
         return layer.source(
                         Settings.of(name, layer.options(), options),
-                        Guarantees.of(LONGEST_BYTES, Guarantee.RELIABLE, Guarantee.KEEPS_BOUNDARIES))
+                        Guarantees.of(MAX_MESSAGE_BYTES, Guarantee.RELIABLE, Guarantee.KEEPS_BOUNDARIES))
                 .newTransform(true);
     }
 
@@ -59,11 +59,11 @@ class CompressionLayerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lz4", "zstd", "deflate"})
-    void shouldShrinkTextAndLeaveNoiseAsItIs(final String name) {
+    void shouldCompressTextAndPassIncompressibleDataThrough(final String name) {
         try (Transform transform = open(name, Map.of())) {
             final int textBytes = transform.encode(TEXT, 0, TEXT.capacity(), sent);
             assertThat(textBytes).isLessThan(TEXT.capacity() / 2);
-            assertThat(transform.decode(sent, 0, textBytes, received)).isEqualTo(Decoded.MESSAGE);
+            assertThat(transform.decode(sent, 0, textBytes, received)).isEqualTo(DecodeResult.MESSAGE);
             assertThat(bytes(received)).isEqualTo(bytes(TEXT));
             transform.onAccepted();
 
@@ -73,65 +73,67 @@ class CompressionLayerTest {
             }
             final int noiseBytes = transform.encode(noise, 0, noise.capacity(), sent);
             assertThat(noiseBytes).isEqualTo(noise.capacity() + 1);
-            assertThat(transform.decode(sent, 0, noiseBytes, received)).isEqualTo(Decoded.MESSAGE);
+            assertThat(transform.decode(sent, 0, noiseBytes, received)).isEqualTo(DecodeResult.MESSAGE);
             assertThat(bytes(received)).isEqualTo(bytes(noise));
         }
     }
 
-    /** What it has written is spoilt, so whoever finds it unchanged knows that it was not written again. */
+    /** Corrupts the output, so that an unchanged byte proves that it was not rewritten. */
     @Test
-    void shouldNotCompressARefusedMessageAgain() {
+    void shouldNotRecompressBackPressuredMessage() {
         try (Transform transform = open("lz4", Map.of())) {
             final int length = transform.encode(TEXT, 0, TEXT.capacity(), sent);
             sent.putByte(length - 1, (byte) ~sent.getByte(length - 1));
-            final byte spoilt = sent.getByte(length - 1);
+            final byte corrupted = sent.getByte(length - 1);
 
             assertThat(transform.encode(text(0), 0, TEXT.capacity(), sent)).isEqualTo(length);
-            assertThat(sent.getByte(length - 1)).isEqualTo(spoilt);
+            assertThat(sent.getByte(length - 1)).isEqualTo(corrupted);
 
-            transform.encode(text(1), 0, text(1).capacity(), sent); // another one instead
+            transform.encode(text(1), 0, text(1).capacity(), sent); // a different message
             final int again = transform.encode(TEXT, 0, TEXT.capacity(), sent);
-            assertThat(transform.decode(sent, 0, again, received)).isEqualTo(Decoded.MESSAGE);
+            assertThat(transform.decode(sent, 0, again, received)).isEqualTo(DecodeResult.MESSAGE);
             assertThat(bytes(received)).isEqualTo(bytes(TEXT));
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"lz4", "zstd", "deflate"})
-    void shouldRefuseABombAndWhatIsBroken(final String name) {
+    void shouldRejectDecompressionBombAndCorruptInput(final String name) {
         try (Transform transform = open(name, Map.of())) {
             final int length = transform.encode(TEXT, 0, TEXT.capacity(), sent);
-            for (final int claimed : new int[] {-1, LONGEST_BYTES + 1, TEXT.capacity() - 1, TEXT.capacity() + 1}) {
+            for (final int claimed : new int[] {-1, MAX_MESSAGE_BYTES + 1, TEXT.capacity() - 1, TEXT.capacity() + 1}) {
                 sent.putInt(1, claimed, ByteOrder.LITTLE_ENDIAN);
                 assertThat(transform.decode(sent, 0, length, received))
                         .as("%s bytes claimed", claimed)
-                        .isEqualTo(Decoded.REJECTED);
-                assertThat(transform.complaint()).isNotEmpty();
+                        .isEqualTo(DecodeResult.REJECTED);
+                assertThat(transform.rejectionReason()).isNotEmpty();
             }
             sent.putInt(1, TEXT.capacity(), ByteOrder.LITTLE_ENDIAN);
-            assertThat(transform.decode(sent, 0, length / 2, received)).isEqualTo(Decoded.REJECTED);
-            assertThat(transform.decode(sent, 0, 0, received)).isEqualTo(Decoded.REJECTED);
+            assertThat(transform.decode(sent, 0, length / 2, received)).isEqualTo(DecodeResult.REJECTED);
+            assertThat(transform.decode(sent, 0, 0, received)).isEqualTo(DecodeResult.REJECTED);
         }
     }
 
     @Test
-    void shouldUseADictionaryAndNameOneThatTheOtherEndLacks(@TempDir final Path folder) throws IOException {
+    void shouldUseDictionaryAndReportMissingOne(@TempDir final Path directory) throws IOException {
         final ZstdDictTrainer trainer = new ZstdDictTrainer(1 << 20, 4 << 10);
         for (int i = 0; i < 500; i++) {
             trainer.addSample(text(i).byteArray());
         }
-        final Path file = Files.write(folder.resolve("orders.dictionary"), trainer.trainSamples());
+        final Path file = Files.write(directory.resolve("orders.dictionary"), trainer.trainSamples());
         try (Transform with = open("zstd", Map.of("dictionary", file.toString()));
                 Transform without = open("zstd", Map.of())) {
             final int plain = without.encode(TEXT, 0, TEXT.capacity(), sent);
             final int length = with.encode(TEXT, 0, TEXT.capacity(), sent);
             assertThat(length).isLessThan(plain);
-            assertThat(with.decode(sent, 0, length, received)).isEqualTo(Decoded.MESSAGE);
+            assertThat(with.decode(sent, 0, length, received)).isEqualTo(DecodeResult.MESSAGE);
 
-            assertThat(without.decode(sent, 0, length, received)).isEqualTo(Decoded.REJECTED);
-            assertThat(without.complaint()).contains("it needs dictionary ").contains("this end has none");
+            assertThat(without.decode(sent, 0, length, received)).isEqualTo(DecodeResult.REJECTED);
+            assertThat(without.rejectionReason())
+                    .contains("the message needs dictionary ")
+                    .contains("this side has none");
         }
-        final Path other = Files.writeString(folder.resolve("text"), "no dictionary");
+        final Path other = Files.writeString(directory.resolve("text"), "no dictionary");
         assertThatThrownBy(() -> open("zstd", Map.of("dictionary", other.toString())))
                 .hasMessageContaining("zstd --train");
     }
@@ -153,13 +155,13 @@ class CompressionLayerTest {
     }
 
     @Test
-    void shouldMakeNothingOnceItIsClosed() {
+    void shouldNotUseCodecAfterClose() {
         final Transform transform = open("deflate", Map.of());
         final int length = transform.encode(TEXT, 0, TEXT.capacity(), sent);
         transform.close();
         transform.close();
 
-        assertThat(transform.decode(sent, 0, length, received)).isEqualTo(Decoded.DROPPED);
+        assertThat(transform.decode(sent, 0, length, received)).isEqualTo(DecodeResult.DROPPED);
         transform.onAccepted();
         assertThat(transform.encode(TEXT, 0, TEXT.capacity(), sent)).isEqualTo(TEXT.capacity() + 1);
     }

@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** With the layer around it a transport keeps its promises. */
+/** Runs the TCK for the CRC32C layer. */
 final class Crc32cConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

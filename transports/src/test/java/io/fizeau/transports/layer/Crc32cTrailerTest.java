@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -18,7 +18,7 @@ final class Crc32cTrailerTest {
     private final UnsafeBuffer decoded = new UnsafeBuffer(0, 0);
 
     @Test
-    void shouldWriteTheChecksumThatTheStandardGivesForNineDigits() {
+    void shouldMatchStandardCheckValue() {
         final byte[] digits = "123456789".getBytes(StandardCharsets.US_ASCII);
         final UnsafeBuffer target = new UnsafeBuffer(new byte[16]);
 
@@ -28,7 +28,7 @@ final class Crc32cTrailerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 32, 4_095, 4_096, 4_097, 20_000})
-    void shouldGiveBackTheMessageFromAnyKindOfBuffer(final int length) {
+    void shouldRoundTripWithAnyBufferType(final int length) {
         final long seed = System.nanoTime();
         final byte[] bytes = new byte[length];
         new Random(seed).nextBytes(bytes);
@@ -42,7 +42,7 @@ final class Crc32cTrailerTest {
 
             assertThat(trailer.decode(encoded, offset, length + 4, decoded))
                     .as("seed %d", seed)
-                    .isEqualTo(Decoded.MESSAGE);
+                    .isEqualTo(DecodeResult.MESSAGE);
 
             assertThat(decoded.capacity()).isEqualTo(length);
             final byte[] actual = new byte[length];
@@ -52,34 +52,34 @@ final class Crc32cTrailerTest {
     }
 
     @Test
-    void shouldDropWhatWasAlteredWhereMessagesMayBeLostAndTakeTheNext() {
+    void shouldDropCorruptMessageOnUnreliableTransport() {
         final Crc32cLayer.Crc32cTrailer unreliable = new Crc32cLayer.Crc32cTrailer(false);
         final UnsafeBuffer target = new UnsafeBuffer(new byte[44]);
         unreliable.encode(new UnsafeBuffer(new byte[40]), 0, 40, target);
         target.putByte(7, (byte) 1);
-        assertThat(unreliable.decode(target, 0, 44, decoded)).isEqualTo(Decoded.DROPPED);
-        assertThat(unreliable.decode(target, 0, 3, decoded)).isEqualTo(Decoded.DROPPED);
+        assertThat(unreliable.decode(target, 0, 44, decoded)).isEqualTo(DecodeResult.DROPPED);
+        assertThat(unreliable.decode(target, 0, 3, decoded)).isEqualTo(DecodeResult.DROPPED);
         target.putByte(7, (byte) 0);
 
-        assertThat(unreliable.decode(target, 0, 44, decoded)).isEqualTo(Decoded.MESSAGE);
+        assertThat(unreliable.decode(target, 0, 44, decoded)).isEqualTo(DecodeResult.MESSAGE);
     }
 
     @Test
-    void shouldRefuseAMessageWithAnyBitAltered() {
+    void shouldRejectCorruptionOfAnyByte() {
         final UnsafeBuffer target = new UnsafeBuffer(new byte[44]);
         trailer.encode(new UnsafeBuffer(new byte[40]), 0, 40, target);
         for (int i = 0; i < 44; i++) {
             target.putByte(i, (byte) (target.getByte(i) ^ 1));
-            assertThat(trailer.decode(target, 0, 44, decoded)).as("byte %d", i).isEqualTo(Decoded.REJECTED);
+            assertThat(trailer.decode(target, 0, 44, decoded)).as("byte %d", i).isEqualTo(DecodeResult.REJECTED);
             target.putByte(i, (byte) (target.getByte(i) ^ 1));
         }
-        assertThat(trailer.decode(target, 0, 44, decoded)).isEqualTo(Decoded.MESSAGE);
+        assertThat(trailer.decode(target, 0, 44, decoded)).isEqualTo(DecodeResult.MESSAGE);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
-    void shouldRefuseWhatIsTooShortForAChecksum(final int length) {
+    void shouldRejectMessageShorterThanChecksum(final int length) {
         assertThat(trailer.decode(new UnsafeBuffer(new byte[8]), 0, length, decoded))
-                .isEqualTo(Decoded.REJECTED);
+                .isEqualTo(DecodeResult.REJECTED);
     }
 }

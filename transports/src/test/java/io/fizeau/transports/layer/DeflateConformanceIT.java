@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** Each message compressed by itself. */
+/** Runs the TCK for the Deflate layer. */
 final class DeflateConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -2,7 +2,6 @@ package io.fizeau.transports.layer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.layer.NodeSecrets.Hkdf;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +9,7 @@ final class HkdfTest {
     private static final HexFormat HEX = HexFormat.of();
 
     @Test
-    void shouldGiveWhatTheStandardGivesInItsFirstCase() {
+    void shouldMatchRfc5869TestCase1() {
         final byte[] keyMaterial = HEX.parseHex("0b".repeat(22));
 
         final byte[] key = Hkdf.extract(HEX.parseHex("000102030405060708090a0b0c"), keyMaterial);
@@ -22,7 +21,7 @@ final class HkdfTest {
     }
 
     @Test
-    void shouldGiveEachPurposeAndContextAKeyOfItsOwn() {
+    void shouldDeriveDistinctKeyPerPurposeAndContext() {
         final byte[] key = new byte[32];
         final byte[] none = new byte[0];
 

@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** Whole batches compressed, over a transport that the caller polls. */
+/** Runs the TCK for compressed batches over a caller-driven transport. */
 final class Lz4BatchConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -1,6 +1,6 @@
 package io.fizeau.transports.layer;
 
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -12,21 +12,21 @@ import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Somebody on the way, below a seal: sees what every connecting end sends, and may put something else in its place. */
+/** An on-path attacker below an AEAD layer that records and may replace the messages of all clients. */
 final class WireTap implements TransformLayer {
-    private static final int ROOM_BYTES = 1024;
+    private static final int MAX_GROWTH_BYTES = 1024;
 
-    private final List<byte[]> seen = new CopyOnWriteArrayList<>();
-    private volatile UnaryOperator<byte[]> attack = UnaryOperator.identity(); // the test
+    private final List<byte[]> captured = new CopyOnWriteArrayList<>();
+    private volatile UnaryOperator<byte[]> attack = UnaryOperator.identity(); // written by the test thread
 
-    /** What was sent so far, before it was tampered with. */
-    List<byte[]> seen() {
-        return seen;
+    /** Returns the messages sent so far, before tampering. */
+    List<byte[]> captured() {
+        return captured;
     }
 
-    /** Does this to what is sent from now on. */
-    void tamper(final UnaryOperator<byte[]> with) {
-        attack = with;
+    /** Applies the attack to all following messages. */
+    void tamper(final UnaryOperator<byte[]> newAttack) {
+        attack = newAttack;
     }
 
     @Override
@@ -36,37 +36,37 @@ final class WireTap implements TransformLayer {
 
     @Override
     public String description() {
-        return "somebody on the way";
+        return "on-path attacker";
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
-        return ROOM_BYTES;
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
+        return MAX_GROWTH_BYTES;
     }
 
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
-        return isConnecting -> new Transform() {
+        return isClient -> new Transform() {
             @Override
             public int encode(
                     final DirectBuffer message, final int offset, final int length, final MutableDirectBuffer target) {
                 final byte[] original = new byte[length];
                 message.getBytes(offset, original);
-                if (!isConnecting) {
+                if (!isClient) {
                     target.putBytes(0, original);
                     return length;
                 }
-                seen.add(original.clone());
+                captured.add(original.clone());
                 final byte[] sent = attack.apply(original);
                 target.putBytes(0, sent);
                 return sent.length;
             }
 
             @Override
-            public Decoded decode(
+            public DecodeResult decode(
                     final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
                 message.wrap(encoded, offset, length);
-                return Decoded.MESSAGE;
+                return DecodeResult.MESSAGE;
             }
         };
     }

@@ -2,7 +2,7 @@ package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** Over a transport that loses messages, what cannot be decompressed is dropped. */
+/** Runs the TCK for the Zstandard layer over a lossy transport. */
 final class ZstdConformanceIT extends TransportConformance {
     @Override
     protected String spec() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The links as they are, each in a JVM and, where it needs one, a namespace of its own. */
+/** Tests the real links, each in its own JVM and, where needed, its own namespace. */
 @Timeout(240)
 class LinkIT {
     private static final int DATAGRAMS = 20_000;
@@ -27,14 +27,14 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft", "udp-proxy"})
     void shouldLoseExactlyThePacketsOfTheSchedule(final String kind) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found =
-                LinkProcess.run("datagrams", kind, "loss=1%:seed=42", Integer.toString(DATAGRAMS));
-        final List<Integer> lost = Stream.of(found.get("lost").split(" ", -1))
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results =
+                LinkTestProcess.run("datagrams", kind, "loss=1%:seed=42", Integer.toString(DATAGRAMS));
+        final List<Integer> lost = Stream.of(results.get("lost").split(" ", -1))
                 .map(Integer::valueOf)
                 .toList();
         assertThat(lost).startsWith(112, 190, 266, 418, 548, 629).hasSize(LOST_AT_ONE_PERCENT);
-        assertThat(found)
+        assertThat(results)
                 .containsEntry("link.verdict", "ok")
                 .containsEntry("impairment", "loss=1%:seed=42")
                 .containsEntry("link.unscheduled", "0")
@@ -47,119 +47,117 @@ class LinkIT {
     @Tag("alone")
     @ParameterizedTest
     @CsvSource({"tun, round-trips", "tun, datagram-trips", "udp-proxy, datagram-trips"})
-    void shouldAddTwentyMillisecondsByTenEachWay(final String kind, final String what) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found = LinkProcess.run(what, kind, "delay=10ms", "50");
-        // The best of them: what else the machine does meanwhile may delay some, but not all. Twice the delay would be
-        // 40 ms.
-        assertThat(number(found, "leastNs")).isBetween(20_000_000L, 29_000_000L);
-        assertThat(number(found, "link.toServer.lateNs")).isPositive();
-        assertThat(number(found, "link.toServer.delayed")).isGreaterThanOrEqualTo(50);
-        assertThat(number(found, "link.toClient.delayed")).isGreaterThanOrEqualTo(50);
+    void shouldAddDelayInBothDirections(final String kind, final String mode) throws Exception {
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results = LinkTestProcess.run(mode, kind, "delay=10ms", "50");
+        // Use the min, because host load may delay some samples but not all. A doubled delay would be 40 ms.
+        assertThat(number(results, "leastNs")).isBetween(20_000_000L, 29_000_000L);
+        assertThat(number(results, "link.toServer.delayErrorNs")).isPositive();
+        assertThat(number(results, "link.toServer.delayed")).isGreaterThanOrEqualTo(50);
+        assertThat(number(results, "link.toClient.delayed")).isGreaterThanOrEqualTo(50);
     }
 
-    /** 2 ms each way to member 0, which leads, and then 4 ms each way to the nearer one of the others. */
+    /** Expects 2 ms each way to the leader, node 0, plus 4 ms each way to the nearest follower. */
     @Test
-    void shouldLetMembersOfAGroupSendThroughTheLinkToo() throws Exception {
-        LinkProcess.assume("tun");
-        final Map<String, String> found =
-                LinkProcess.run("tcp-nio+raft", "tun", "delay=2ms:pairs=0-1/4ms;0-2/60ms", "50");
-        assertThat(number(found, "leastNs")).isBetween(12_000_000L, 60_000_000L);
-        assertThat(number(found, "link.betweenMembers.seen")).isGreaterThan(100);
-        assertThat(found).containsEntry("serverErrors", "[]");
+    void shouldImpairTrafficBetweenClusterNodes() throws Exception {
+        LinkTestProcess.assumeAvailable("tun");
+        final Map<String, String> results =
+                LinkTestProcess.run("tcp-nio+raft", "tun", "delay=2ms:pairs=0-1/4ms;0-2/60ms", "50");
+        assertThat(number(results, "leastNs")).isBetween(12_000_000L, 60_000_000L);
+        assertThat(number(results, "link.betweenNodes.seen")).isGreaterThan(100);
+        assertThat(results).containsEntry("serverErrors", "[]");
     }
 
     @ParameterizedTest
     @CsvSource({"nft, up.loss=1%:seed=42", "tun, up.loss=1%:seed=42"})
     void shouldMakeTcpRetransmitWhatWasLost(final String kind, final String impairment) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found = LinkProcess.run("bulk", kind, impairment, "16", "cubic", "10");
-        final long lost = number(found, "link.toServer.lostByLoss");
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results = LinkTestProcess.run("bulk", kind, impairment, "16", "cubic", "10");
+        final long lost = number(results, "link.toServer.lostByLoss");
         assertThat(lost).isGreaterThan(50);
-        // Of the last packets of a connection nobody sends an acknowledgement again.
-        assertThat(number(found, "retransmitted")).isGreaterThanOrEqualTo(lost - 3);
-        assertThat(found)
+        // Lost ACKs at the end of a connection are not retransmitted.
+        assertThat(number(results, "retransmitted")).isGreaterThanOrEqualTo(lost - 3);
+        assertThat(results)
                 .containsEntry("intact", "true")
                 .containsEntry("link.tcp", "congctl cubic rto_min 10ms")
                 .containsEntry("link.verdict", "ok");
     }
 
     @Test
-    void shouldHaveTcpNoticeWhatWasCorrupted() throws Exception {
-        LinkProcess.assume("tun");
-        final Map<String, String> found = LinkProcess.run("bulk", "tun", "corrupt=1%:seed=42", "16", "cubic", "10");
-        final long corrupted = number(found, "link.toServer.corrupted") + number(found, "link.toClient.corrupted");
+    void shouldCauseTcpChecksumErrorsOnCorruption() throws Exception {
+        LinkTestProcess.assumeAvailable("tun");
+        final Map<String, String> results =
+                LinkTestProcess.run("bulk", "tun", "corrupt=1%:seed=42", "16", "cubic", "10");
+        final long corrupted = number(results, "link.toServer.corrupted") + number(results, "link.toClient.corrupted");
         assertThat(corrupted).isGreaterThan(100);
-        assertThat(found).containsEntry("intact", "true").containsEntry("link.verdict", "ok");
-        // A few have the length of the header wrong, which is found before the checksum is.
-        assertThat(number(found, "checksumErrors")).isBetween(corrupted * 9 / 10, corrupted);
+        assertThat(results).containsEntry("intact", "true").containsEntry("link.verdict", "ok");
+        // A few have a corrupt header length, which is detected before the checksum.
+        assertThat(number(results, "checksumErrors")).isBetween(corrupted * 9 / 10, corrupted);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tun", "udp-proxy"})
     void shouldAllocateNothingForAPacket(final String kind) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found = LinkProcess.run("speed", kind, "none", "3000");
-        final long packets = number(found, "link.toServer.seen") + number(found, "link.toClient.seen");
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results = LinkTestProcess.run("speed", kind, "none", "3000");
+        final long packets = number(results, "link.toServer.seen") + number(results, "link.toClient.seen");
         assertThat(packets).isGreaterThan(1000);
-        // The smallest object takes 16 bytes; a new schedule and the counts take some.
-        assertThat(number(found, "allocatedBytes")).isLessThan(200_000 + 8 * packets);
+        // The smallest object takes 16 bytes. The constant allows for new schedules and counters.
+        assertThat(number(results, "allocatedBytes")).isLessThan(200_000 + 8 * packets);
     }
 
     @Tag("alone")
     @ParameterizedTest
     @ValueSource(strings = {"nft", "tun"})
-    void shouldHardlyRetransmitWhereNothingIsLost(final String kind) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found = LinkProcess.run("bulk", kind, "none", "16", "cubic", "200");
-        assertThat(found).containsEntry("intact", "true").containsEntry("link.toServer.lostByLoss", "0");
-        // Of some 11 600 segments. Not none: the loopback hands packets over by processor, so a sender that is moved to
-        // another one overtakes itself, and TCP takes that for a loss until it has learnt better; and while the relay
-        // waits for a processor, for longer than 200 ms, TCP sends again what is only late.
-        assertThat(number(found, "retransmitted")).isLessThan(3_000);
+    void shouldRarelyRetransmitWithoutLoss(final String kind) throws Exception {
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results = LinkTestProcess.run("bulk", kind, "none", "16", "cubic", "200");
+        assertThat(results).containsEntry("intact", "true").containsEntry("link.toServer.lostByLoss", "0");
+        // Out of about 11 600 segments. Some retransmissions are spurious: loopback has per-CPU queues, so a migrated
+        // sender reorders its own packets, and a relay preempted for over 200 ms triggers the RTO.
+        assertThat(number(results, "retransmitted")).isLessThan(3_000);
     }
 
     @ParameterizedTest
     @CsvSource({"tun, tcp-nio", "tun, aeron-udp", "nft, tcp-nio", "nft, aeron-udp"})
     void shouldCarryTransportsBothWays(final String kind, final String transport) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found = LinkProcess.run(transport, kind, "none", "1000");
-        assertThat(found).containsEntry("serverErrors", "[]").containsEntry("link.verdict", "ok");
-        // What goes past the link is not impaired: each round trip has to be seen in both directions.
-        assertThat(number(found, "link.toServer.seen")).isGreaterThanOrEqualTo(1000);
-        assertThat(number(found, "link.toClient.seen")).isGreaterThanOrEqualTo(1000);
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results = LinkTestProcess.run(transport, kind, "none", "1000");
+        assertThat(results).containsEntry("serverErrors", "[]").containsEntry("link.verdict", "ok");
+        // Traffic that bypasses the link is not impaired, so each round trip must be counted in both directions.
+        assertThat(number(results, "link.toServer.seen")).isGreaterThanOrEqualTo(1000);
+        assertThat(number(results, "link.toClient.seen")).isGreaterThanOrEqualTo(1000);
     }
 
     @Tag("alone")
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft", "udp-proxy"})
     void shouldLoseEverythingInABlackoutAndNothingAfterIt(final String kind) throws Exception {
-        LinkProcess.assume(kind);
-        final Map<String, String> found = LinkProcess.run("blackout", kind, "none", "100");
-        assertThat(found)
+        LinkTestProcess.assumeAvailable(kind);
+        final Map<String, String> results = LinkTestProcess.run("blackout", kind, "none", "100");
+        assertThat(results)
                 .containsEntry("before", "100")
                 .containsEntry("within", "0")
                 .containsEntry("after", "100")
                 .containsEntry("inTime", "true")
                 .containsEntry("link.verdict", "ok");
-        assertThat(number(found, "link.toServer.lostByBlackout")).isGreaterThanOrEqualTo(100);
+        assertThat(number(results, "link.toServer.lostByBlackout")).isGreaterThanOrEqualTo(100);
     }
 
     @Tag("alone")
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft"})
-    void shouldLetTcpPassAtTheRateOfTheLink(final String kind) throws Exception {
-        LinkProcess.assume(kind);
+    void shouldLimitTcpThroughputToLinkRate(final String kind) throws Exception {
+        LinkTestProcess.assumeAvailable(kind);
         long best = 0;
-        // A link has no more than its rate, and less only while somebody waits for a processor: not in each of three
-        // times.
+        // Throughput never exceeds the rate. Preemption can lower it, so take the best of three attempts.
         for (int i = 0; i < 3 && best < 40_000; i++) {
-            final Map<String, String> found =
-                    LinkProcess.run("bulk", kind, "rate=50mbit:queue=256k", "16", "cubic", "200");
-            assertThat(found).containsEntry("intact", "true");
-            // Of 1514 bytes of a frame 1448 are payload: 47.8 of 50 Mbit/s.
-            assertThat(number(found, "kilobitsPerSecond")).isLessThan(48_500);
-            best = Math.max(best, number(found, "kilobitsPerSecond"));
+            final Map<String, String> results =
+                    LinkTestProcess.run("bulk", kind, "rate=50mbit:queue=256k", "16", "cubic", "200");
+            assertThat(results).containsEntry("intact", "true");
+            // A 1514-byte frame carries 1448 bytes of payload: 47.8 of 50 Mbit/s.
+            assertThat(number(results, "kilobitsPerSecond")).isLessThan(48_500);
+            best = Math.max(best, number(results, "kilobitsPerSecond"));
         }
         assertThat(best).isGreaterThan(25_000);
     }
@@ -167,8 +165,9 @@ class LinkIT {
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft"})
     void shouldLeaveNothingBehindWhenItsParentIsKilled(final String kind) throws Exception {
-        LinkProcess.assume(kind);
-        final Process parent = new ProcessBuilder(LinkProcess.java(LinkStarter.class, "wait", kind, "loss=1%", "1"))
+        LinkTestProcess.assumeAvailable(kind);
+        final Process parent = new ProcessBuilder(
+                        LinkTestProcess.javaCommand(LinkTestParent.class, "wait", kind, "loss=1%", "1"))
                 .redirectErrorStream(true)
                 .start();
         try (BufferedReader lines = parent.inputReader()) {
@@ -181,14 +180,15 @@ class LinkIT {
             final List<ProcessHandle> inside = parent.descendants().toList();
             assertThat(inside).hasSizeGreaterThanOrEqualTo(2);
             final List<String> namespaces = inside.stream()
-                    .map(LinkIT::network)
-                    .filter(text -> !text.isEmpty() && !text.equals(network(ProcessHandle.current())))
+                    .map(LinkIT::networkNamespace)
+                    .filter(text -> !text.isEmpty() && !text.equals(networkNamespace(ProcessHandle.current())))
                     .toList();
             assertThat(namespaces).isNotEmpty();
             parent.destroyForcibly();
             Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 assertThat(inside).noneMatch(ProcessHandle::isAlive);
-                assertThat(ProcessHandle.allProcesses().map(LinkIT::network)).doesNotContainAnyElementsOf(namespaces);
+                assertThat(ProcessHandle.allProcesses().map(LinkIT::networkNamespace))
+                        .doesNotContainAnyElementsOf(namespaces);
             });
             assertThat(Files.readString(Path.of("/proc/self/net/dev"))).doesNotContain("fizeau0");
         } finally {
@@ -196,18 +196,18 @@ class LinkIT {
         }
     }
 
-    private static String network(final ProcessHandle process) {
+    private static String networkNamespace(final ProcessHandle process) {
         try {
             return Files.readSymbolicLink(Path.of("/proc", Long.toString(process.pid()), "ns", "net"))
                     .toString();
         } catch (final IOException e) {
-            // It has ended, or is somebody else's.
+            // The process has exited or belongs to another user.
             return "";
         }
     }
 
-    private static long number(final Map<String, String> found, final String name) {
-        assertThat(found).containsKey(name);
-        return Long.parseLong(found.get(name));
+    private static long number(final Map<String, String> results, final String name) {
+        assertThat(results).containsKey(name);
+        return Long.parseLong(results.get(name));
     }
 }

@@ -10,39 +10,39 @@ class LinkReportTest {
     private static final PathCounts ON_TIME = counts(0, 1_000_000, 90_000);
 
     @Test
-    void shouldFindNothingWrongWithALinkThatDidWhatItWasAskedTo() {
-        assertThat(report(ON_TIME, 0, "").verdict()).isEqualTo(LinkReport.FINE);
+    void shouldAcceptAccurateLink() {
+        assertThat(report(ON_TIME, 0, "").verdict()).isEqualTo(LinkReport.VERDICT_OK);
     }
 
     @Test
-    void shouldNotBelieveALinkThroughWhichNothingCame() {
-        assertThat(report(PathCounts.ZERO, 0, "").verdict()).startsWith("no packet came through");
+    void shouldDetectBypassedLink() {
+        assertThat(report(PathCounts.ZERO, 0, "").verdict()).startsWith("no packet crossed the link");
         assertThat(new LinkReport("tun", "none", PathCounts.ZERO, PathCounts.ZERO, 0, "system", "", Map.of()).verdict())
-                .isEqualTo(LinkReport.FINE);
+                .isEqualTo(LinkReport.VERDICT_OK);
     }
 
     @Test
-    void shouldFindPacketsThatVanished() {
-        assertThat(report(ON_TIME, 3, "").verdict()).startsWith("3 packets vanished");
-        assertThat(report(counts(4, 1_000_000, 0), 3, "").verdict()).startsWith("7 packets vanished");
+    void shouldDetectUnscheduledLoss() {
+        assertThat(report(ON_TIME, 3, "").verdict()).startsWith("3 packets were lost outside the schedule");
+        assertThat(report(counts(4, 1_000_000, 0), 3, "").verdict())
+                .startsWith("7 packets were lost outside the schedule");
     }
 
     @Test
-    void shouldFindADelayThatIsOff() {
+    void shouldDetectInaccurateDelay() {
         assertThat(report(counts(0, 1_000_000, 110_000), 0, "").verdict())
-                .isEqualTo(
-                        "the delay to the server is off by 11 %: packets came 0.110 ms late in the mean over a link of 1.000 ms");
+                .isEqualTo("the delay to the server is off by 11 %: mean error 0.110 ms, configured delay 1.000 ms");
     }
 
     @Test
-    void shouldNotTakeTheTimeOfAPacketOnTheWireForADelay() {
+    void shouldNotCheckDelayOfRateLimitAlone() {
         final PathCounts late = counts(0, 11_000, 2_000);
         assertThat(new LinkReport("tun", "rate=50mbit", late, late, 0, "system", "", Map.of()).verdict())
-                .isEqualTo(LinkReport.FINE);
+                .isEqualTo(LinkReport.VERDICT_OK);
     }
 
     @Test
-    void shouldTellFirstWhatBroke() {
+    void shouldReportLinkErrorFirst() {
         assertThat(report(ON_TIME, 3, "it stopped").verdict()).isEqualTo("it stopped");
     }
 
@@ -57,9 +57,9 @@ class LinkReportTest {
                 .containsEntry("link.overruns", "5");
     }
 
-    private static LinkReport report(final PathCounts toServer, final long unscheduled, final String trouble) {
+    private static LinkReport report(final PathCounts toServer, final long unscheduled, final String error) {
         return new LinkReport(
-                "tun", "delay=1ms", toServer, PathCounts.ZERO, unscheduled, "system", trouble, Map.of("overruns", "5"));
+                "tun", "delay=1ms", toServer, PathCounts.ZERO, unscheduled, "system", error, Map.of("overruns", "5"));
     }
 
     private static PathCounts counts(final long overflow, final long intendedNs, final long lateNs) {

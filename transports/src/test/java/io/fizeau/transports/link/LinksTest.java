@@ -13,20 +13,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LinksTest {
     @Test
-    void shouldPreferTheLinkThatCanDoMost() {
+    void shouldListMostCapableLinkFirst() {
         assertThat(Links.all()).map(LinkKind::name).containsExactly("tun", "nft", "udp-proxy");
     }
 
     @Test
-    void shouldListTheKindsWhereOneIsNotKnown() {
+    void shouldListValidKindsForUnknownName() {
         assertThatThrownBy(() -> Links.named("rope"))
                 .isInstanceOf(TransportException.class)
-                .hasMessage("link=rope is none of tun, nft, udp-proxy");
+                .hasMessage("link=rope must be one of tun, nft, udp-proxy");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tun", "nft"})
-    void shouldRefuseToChangeTheNetworkOfTheMachine(final String name) {
+    void shouldRefuseToOpenOutsideNamespace(final String name) {
         assertThatThrownBy(() -> Links.named(name).open())
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("namespace");
@@ -43,20 +43,22 @@ class LinksTest {
         "udp-proxy, tcp-blocking, byte stream"
     })
     void shouldRefuseTransportsThatItCannotImpair(final String link, final String transport, final String reason) {
-        assertThat(Links.named(link).refusal(Impairment.NONE, transport).orElse(""))
+        assertThat(Links.named(link)
+                        .unsupportedReason(Impairment.NONE, transport)
+                        .orElse(""))
                 .contains(transport)
                 .contains(reason);
     }
 
     @ParameterizedTest
-    @CsvSource({"tun, tcp-nio", "tun, aeron-udp?term=4m", "nft, tcp-blocking", "nft, aeron-udp"})
-    void shouldTakeTransportsThatSendPackets(final String link, final String transport) {
-        assertThat(Links.named(link).refusal(Impairment.parse("loss=1%"), transport))
+    @CsvSource({"tun, tcp-nio", "tun, aeron-udp?termLength=4m", "nft, tcp-blocking", "nft, aeron-udp"})
+    void shouldAcceptTransportsThatSendPackets(final String link, final String transport) {
+        assertThat(Links.named(link).unsupportedReason(Impairment.parse("loss=1%"), transport))
                 .isEmpty();
     }
 
     @Test
-    void shouldSayWhatATcpRoutePins() {
+    void shouldFormatAndValidateTcpRoute() {
         assertThat(TcpRoute.of("cubic", Duration.ofMillis(10), true).text())
                 .isEqualTo("congctl cubic rto_min 10ms quickack 1");
         assertThat(TcpRoute.SYSTEM.text()).isEqualTo("system");

@@ -3,7 +3,7 @@ package io.fizeau.transports.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.transport.Availability;
-import io.fizeau.transports.link.namespace.Namespace;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class NamespaceIT {
     @BeforeEach
     void assume() {
-        final Availability availability = Namespace.availability();
+        final Availability availability = NetworkNamespace.availability();
         Assumptions.assumeTrue(availability.isAvailable(), availability::reason);
     }
 
@@ -33,8 +33,8 @@ class NamespaceIT {
     }
 
     @Test
-    void shouldTellInsideFromOutside() throws Exception {
-        assertThat(Namespace.isInside()).isFalse();
+    void shouldDetectWhetherInsideNamespace() throws Exception {
+        assertThat(NetworkNamespace.isInside()).isFalse();
         final List<String> seen = output("sh", "-c", "echo $FIZEAU_NETWORK_OUTSIDE; readlink /proc/self/ns/net");
         assertThat(seen.get(0))
                 .isEqualTo(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
@@ -42,24 +42,24 @@ class NamespaceIT {
     }
 
     @Test
-    void shouldLetACommandEndInItsOwnWay() throws Exception {
+    void shouldAllowGracefulTermination() throws Exception {
         final Process process =
                 start("sh", "-c", "trap 'echo ended; exit 3' TERM; echo ready; while :; do sleep 0.05; done");
         try (BufferedReader lines = process.inputReader()) {
             assertThat(lines.readLine()).isEqualTo("ready");
-            Namespace.end(process, Duration.ofSeconds(10));
+            NetworkNamespace.terminate(process, Duration.ofSeconds(10));
             assertThat(lines.readLine()).isEqualTo("ended");
             assertThat(process.waitFor()).isEqualTo(3);
         }
     }
 
     @Test
-    void shouldEndACommandThatDoesNotListen() throws Exception {
+    void shouldKillCommandThatIgnoresSigterm() throws Exception {
         final Process process = start("sh", "-c", "trap '' TERM; echo ready; while :; do sleep 0.05; done");
         try (BufferedReader lines = process.inputReader()) {
             assertThat(lines.readLine()).isEqualTo("ready");
             final List<ProcessHandle> all = process.descendants().toList();
-            Namespace.end(process, Duration.ofMillis(200));
+            NetworkNamespace.terminate(process, Duration.ofMillis(200));
             for (final ProcessHandle each : all) {
                 each.onExit().get();
             }
@@ -68,9 +68,9 @@ class NamespaceIT {
     }
 
     @Test
-    void shouldPassTheExitStatusOn() throws Exception {
+    void shouldPropagateExitStatus() throws Exception {
         assertThat(start("sh", "-c", "exit 7").waitFor()).isEqualTo(7);
-        assertThat(Namespace.probe(List.of("sh", "-c", "echo Error: no luck; exit 1"), ""))
+        assertThat(NetworkNamespace.probe(List.of("sh", "-c", "echo Error: no luck; exit 1"), ""))
                 .contains("no luck");
     }
 
@@ -84,6 +84,6 @@ class NamespaceIT {
     }
 
     private static Process start(final String... command) {
-        return Namespace.start(new ProcessBuilder(command).redirectErrorStream(true));
+        return NetworkNamespace.start(new ProcessBuilder(command).redirectErrorStream(true));
     }
 }

@@ -26,31 +26,31 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source file with one fault. A test that is to find faults must find this one.
+ * A source file with one mutation, for mutation testing.
  *
  * @param className the class in the file.
- * @param original what is replaced; stands in the source once.
- * @param replacement what stands there instead.
+ * @param original the text to replace, which must occur exactly once.
+ * @param replacement the mutated text.
  */
 public record MutatedSource(String className, String original, String replacement) {
     /**
-     * Compiles it.
+     * Compiles the mutant and returns a class loader for it.
      *
-     * @param isAnew which classes are loaded anew, and so use the one with the fault.
-     * @return loads them; all others are those of the test.
+     * @param shouldReload selects the classes that are reloaded and therefore link against the mutant. All others come from
+     *     the test's class loader.
      */
-    public ClassLoader load(final Predicate<String> isAnew) {
+    public ClassLoader load(final Predicate<String> shouldReload) {
         final Path source =
                 Path.of(System.getProperty("basedir", ""), "src/main/java", className.replace('.', '/') + ".java");
-        return new Loader(compile(className, mutate(read(source))), isAnew);
+        return new MutantClassLoader(compile(className, mutate(read(source))), shouldReload);
     }
 
     private String mutate(final String source) {
-        final int at = source.indexOf(original);
-        if (at < 0 || source.indexOf(original, at + 1) >= 0) {
-            throw new AssertionError(className + " does not have this exactly once: " + original);
+        final int index = source.indexOf(original);
+        if (index < 0 || source.indexOf(original, index + 1) >= 0) {
+            throw new AssertionError(className + " must contain exactly one occurrence of: " + original);
         }
-        return source.substring(0, at) + replacement + source.substring(at + original.length());
+        return source.substring(0, index) + replacement + source.substring(index + original.length());
     }
 
     private static String read(final Path source) {
@@ -62,10 +62,10 @@ public record MutatedSource(String className, String original, String replacemen
     }
 
     private static Map<String, byte[]> compile(final String className, final String source) {
-        final DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
+        final DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         final var compiler = ToolProvider.getSystemJavaCompiler();
-        final StandardJavaFileManager files = compiler.getStandardFileManager(problems, null, null);
-        final Outputs outputs = new Outputs(files);
+        final StandardJavaFileManager files = compiler.getStandardFileManager(diagnostics, null, null);
+        final InMemoryFileManager outputs = new InMemoryFileManager(files);
         final JavaFileObject input =
                 new SimpleJavaFileObject(
                         URI.create("string:///" + className.replace('.', '/') + ".java"), JavaFileObject.Kind.SOURCE) {
@@ -76,11 +76,11 @@ public record MutatedSource(String className, String original, String replacemen
                 };
         final List<String> options =
                 List.of("-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
-        if (!compiler.getTask(null, outputs, problems, options, null, List.of(input))
+        if (!compiler.getTask(null, outputs, diagnostics, options, null, List.of(input))
                 .call()) {
             final List<String> errors = new ArrayList<>();
-            for (final Diagnostic<?> problem : problems.getDiagnostics()) {
-                errors.add(problem.toString());
+            for (final Diagnostic<?> diagnostic : diagnostics.getDiagnostics()) {
+                errors.add(diagnostic.toString());
             }
             throw new AssertionError(className + " does not compile: " + errors);
         }
@@ -89,11 +89,11 @@ public record MutatedSource(String className, String original, String replacemen
         return classes;
     }
 
-    /** Keeps what is compiled. */
-    private static final class Outputs extends ForwardingJavaFileManager<JavaFileManager> {
+    /** Keeps compiler output in memory. */
+    private static final class InMemoryFileManager extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, ByteArrayOutputStream> written = new HashMap<>();
 
-        Outputs(final JavaFileManager files) {
+        InMemoryFileManager(final JavaFileManager files) {
             super(files);
         }
 
@@ -115,21 +115,24 @@ public record MutatedSource(String className, String original, String replacemen
         }
     }
 
-    /** Loads some packages anew, so that classes of a package see each other; the rest is the test's. */
-    private static final class Loader extends ClassLoader {
-        private final Map<String, byte[]> changed;
+    /**
+     * A child-first class loader for selected classes. Whole packages are reloaded to keep package-private access
+     * working.
+     */
+    private static final class MutantClassLoader extends ClassLoader {
+        private final Map<String, byte[]> mutatedClasses;
 
-        private final Predicate<String> isAnew;
+        private final Predicate<String> shouldReload;
 
-        Loader(final Map<String, byte[]> changed, final Predicate<String> isAnew) {
+        MutantClassLoader(final Map<String, byte[]> mutatedClasses, final Predicate<String> shouldReload) {
             super(MutatedSource.class.getClassLoader());
-            this.changed = changed;
-            this.isAnew = isAnew;
+            this.mutatedClasses = mutatedClasses;
+            this.shouldReload = shouldReload;
         }
 
         @Override
         protected Class<?> loadClass(final String name, final boolean resolves) throws ClassNotFoundException {
-            if (!isAnew.test(name)) {
+            if (!shouldReload.test(name)) {
                 return super.loadClass(name, resolves);
             }
             synchronized (getClassLoadingLock(name)) {
@@ -139,7 +142,7 @@ public record MutatedSource(String className, String original, String replacemen
         }
 
         private Class<?> define(final String name) throws ClassNotFoundException {
-            byte[] bytes = changed.get(name);
+            byte[] bytes = mutatedClasses.get(name);
             if (bytes == null) {
                 try (InputStream original = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
                     if (original == null) {

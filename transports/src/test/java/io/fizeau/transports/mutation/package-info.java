@@ -1,4 +1,4 @@
-/** Faults that are put into sources, so that tests can show that they find them. */
+/** Mutation testing support: injects faults into sources to show that tests detect them. */
 @NullMarked
 package io.fizeau.transports.mutation;
 

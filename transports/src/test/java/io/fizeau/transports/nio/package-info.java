@@ -1,4 +1,4 @@
-/** Tests of what their package says. */
+/** Tests of the NIO stream transports. */
 @NullMarked
 package io.fizeau.transports.nio;
 

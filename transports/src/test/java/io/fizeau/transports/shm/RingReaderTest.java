@@ -2,7 +2,6 @@ package io.fizeau.transports.shm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.shm.Rings.RingReader;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.Random;
@@ -22,7 +21,7 @@ class RingReaderTest {
     private static final int CAPACITY = 1024;
 
     private final UnsafeBuffer ring = new UnsafeBuffer(
-            BufferUtil.allocateDirectAligned(Layout.ringBytes(MAX_MESSAGE), BitUtil.CACHE_LINE_LENGTH));
+            BufferUtil.allocateDirectAligned(ShmLayout.ringBytes(MAX_MESSAGE), BitUtil.CACHE_LINE_LENGTH));
     private final RingReader reader = new RingReader(ring, CAPACITY, MAX_MESSAGE);
 
     @ParameterizedTest
@@ -30,20 +29,20 @@ class RingReaderTest {
     void shouldReadWhatAgronasWriterWrote(final long seed) {
         final Random random = new Random(seed);
         final OneToOneRingBuffer writer = new OneToOneRingBuffer(ring);
-        final Queue<byte[]> underWay = new ArrayDeque<>();
-        int refused = 0;
+        final Queue<byte[]> inFlight = new ArrayDeque<>();
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             if (random.nextInt(100) < 55) {
                 final byte[] message = new byte[random.nextInt(MAX_MESSAGE + 1)];
                 random.nextBytes(message);
                 if (writer.write(RingReader.MESSAGE_TYPE, new UnsafeBuffer(message), 0, message.length)) {
-                    underWay.add(message);
+                    inFlight.add(message);
                 } else {
-                    refused++;
+                    rejected++;
                 }
             } else {
-                final int offset = reader.next();
-                final byte[] expected = underWay.poll();
+                final int offset = reader.peek();
+                final byte[] expected = inFlight.poll();
                 assertThat(offset >= 0)
                         .as("message there, seed %d, step %d", seed, i)
                         .isEqualTo(expected != null);
@@ -51,58 +50,58 @@ class RingReaderTest {
                     final byte[] found = new byte[reader.length()];
                     reader.buffer().getBytes(offset, found);
                     assertThat(found).isEqualTo(expected);
-                    assertThat(reader.next()).as("the same again").isEqualTo(offset);
+                    assertThat(reader.peek()).as("the same again").isEqualTo(offset);
                     reader.advance();
                     if (random.nextBoolean()) {
-                        reader.publish();
+                        reader.publishHead();
                     }
                 }
             }
         }
-        assertThat(refused).as("the ring was full now and then").isPositive();
+        assertThat(rejected).as("the ring was full now and then").isPositive();
     }
 
     @Test
-    void shouldGiveRoomBackWithoutBeingTold() {
+    void shouldPublishHeadAutomatically() {
         final OneToOneRingBuffer writer = new OneToOneRingBuffer(ring);
         for (int i = 0; i < CAPACITY; i++) {
             assertThat(writer.write(RingReader.MESSAGE_TYPE, ring, 0, 64)).isTrue();
-            assertThat(reader.next()).isNotNegative();
+            assertThat(reader.peek()).isNotNegative();
             reader.advance();
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, MAX_MESSAGE + 9, CAPACITY, CAPACITY + 8, Integer.MAX_VALUE})
-    void shouldFindARecordBrokenThatIsTooShortOrTooLong(final int recordBytes) {
+    void shouldRejectRecordWithInvalidLength(final int recordBytes) {
         put(0, recordBytes, RingReader.MESSAGE_TYPE);
-        assertThat(reader.next()).isEqualTo(RingReader.BROKEN);
+        assertThat(reader.peek()).isEqualTo(RingReader.CORRUPT);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {8, 64, CAPACITY, Integer.MAX_VALUE})
-    void shouldFindPaddingBrokenThatIsNotBeforeTheEnd(final int recordBytes) {
+    void shouldRejectPaddingThatIsNotAtEndOfBuffer(final int recordBytes) {
         put(0, recordBytes, RingBuffer.PADDING_MSG_TYPE_ID);
-        assertThat(reader.next()).isEqualTo(RingReader.BROKEN);
+        assertThat(reader.peek()).isEqualTo(RingReader.CORRUPT);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2, -2, Integer.MIN_VALUE})
-    void shouldFindARecordOfAnotherTypeBroken(final int type) {
+    void shouldRejectRecordOfUnknownType(final int type) {
         put(0, 40, type);
-        assertThat(reader.next()).isEqualTo(RingReader.BROKEN);
+        assertThat(reader.peek()).isEqualTo(RingReader.CORRUPT);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, -8, Integer.MIN_VALUE})
     void shouldWaitForARecordThatIsNotWritten(final int recordBytes) {
         put(0, recordBytes, RingReader.MESSAGE_TYPE);
-        assertThat(reader.next()).isEqualTo(RingReader.NOTHING);
+        assertThat(reader.peek()).isEqualTo(RingReader.EMPTY);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14, 15})
-    void shouldStayInsideOfARingOfGarbage(final long seed) {
+    void shouldStayInBoundsOnCorruptRing(final long seed) {
         final Random random = new Random(seed);
         int messages = 0;
         for (int round = 0; round < 2_000; round++) {
@@ -110,9 +109,9 @@ class RingReaderTest {
                 put(i, random.nextInt(160) - 20, random.nextInt(4) - 1);
             }
             for (int i = 0; i < 50; i++) {
-                // Its own place is its own, whatever the shared memory says.
+                // The reader must ignore the head position in shared memory.
                 ring.putLong(CAPACITY + RingBufferDescriptor.HEAD_POSITION_OFFSET, random.nextLong());
-                final int offset = reader.next();
+                final int offset = reader.peek();
                 if (offset < 0) {
                     break;
                 }

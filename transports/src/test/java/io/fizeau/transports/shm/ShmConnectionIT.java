@@ -3,7 +3,7 @@ package io.fizeau.transports.shm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.address.LocalPath;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
@@ -14,45 +14,45 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A close by another thread, at whatever point of an accept it comes. */
+/** Tests a concurrent close at each stage of an accept. */
 class ShmConnectionIT {
-    private static final int MAX_MESSAGE = ShmTransport.LEAST_MESSAGE_BYTES;
+    private static final int MAX_MESSAGE = ShmTransport.MIN_MESSAGE_LIMIT_BYTES;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
 
-    /** An access to what is unmapped would end this process. */
+    /** Accessing unmapped memory would crash the JVM. */
     @Test
     void shouldNotTouchTheMemoryOfAConnectionThatWasClosedBeforeItWasAccepted() throws IOException {
-        try (SealedMemory memory = SealedMemory.create(Layout.connectionBytes(MAX_MESSAGE))) {
-            final UnsafeBuffer peers = new UnsafeBuffer(memory.map());
-            final ShmConnection connection = connection(Rings.map(memory, MAX_MESSAGE, true));
+        try (SealedMemory memory = SealedMemory.create(ShmLayout.connectionBytes(MAX_MESSAGE))) {
+            final UnsafeBuffer peerView = new UnsafeBuffer(memory.map());
+            final ShmConnection connection = connection(ShmRings.map(memory, MAX_MESSAGE, true));
             connection.close();
             connection.accept();
             assertThat(connection.state()).isEqualTo(ConnectionState.CLOSED);
-            assertThat(peers.getIntVolatile(Layout.LISTENER_AT)).isEqualTo(Rings.GONE);
+            assertThat(peerView.getIntVolatile(ShmLayout.SERVER_STATE_OFFSET)).isEqualTo(ShmRings.CLOSED);
             assertThat(errors).isEmpty();
         }
     }
 
     @Test
-    void shouldNotSayThatItHasAcceptedOnceItIsGone() throws IOException {
-        try (SealedMemory memory = SealedMemory.create(Layout.connectionBytes(MAX_MESSAGE))) {
-            final UnsafeBuffer peers = new UnsafeBuffer(memory.map());
-            final Rings rings = Rings.map(memory, MAX_MESSAGE, true);
-            rings.say(Rings.GONE);
+    void shouldNotOverwriteClosedStateWithAccepted() throws IOException {
+        try (SealedMemory memory = SealedMemory.create(ShmLayout.connectionBytes(MAX_MESSAGE))) {
+            final UnsafeBuffer peerView = new UnsafeBuffer(memory.map());
+            final ShmRings rings = ShmRings.map(memory, MAX_MESSAGE, true);
+            rings.setLocalState(ShmRings.CLOSED);
             rings.accept();
-            assertThat(peers.getIntVolatile(Layout.LISTENER_AT)).isEqualTo(Rings.GONE);
-            assertThat(rings.tryFree()).isTrue();
+            assertThat(peerView.getIntVolatile(ShmLayout.SERVER_STATE_OFFSET)).isEqualTo(ShmRings.CLOSED);
+            assertThat(rings.tryUnmap()).isTrue();
         }
     }
 
-    private ShmConnection connection(final Rings rings) throws IOException {
+    private ShmConnection connection(final ShmRings rings) throws IOException {
         final ConnectionHandler handler = (from, buffer, offset, length) -> Delivery.CONSUMED;
         final ShmNode node = new ShmNode(
                 MAX_MESSAGE,
                 Long.MAX_VALUE,
                 ProcessIdentity.self(),
-                Driving.CALLER,
+                ThreadingMode.CALLER,
                 NodeContext.named("node", errors::add));
         return new ShmConnection(node, rings, null, new LocalPath("/dev/shm/nobody"), handler, null, null);
     }

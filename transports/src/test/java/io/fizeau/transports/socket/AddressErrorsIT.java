@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a user reads when an address is wrong, and that it is freed when it was right. */
+/** Tests the error messages for invalid addresses, and that closing a listener frees its address. */
 @Timeout(30)
 class AddressErrorsIT {
     private static final ConnectionHandler HANDLER = (connection, buffer, offset, length) -> Delivery.CONSUMED;
 
     @ParameterizedTest
-    @ValueSource(strings = {"inproc", "tcp-nio", "tcp-nio?driving=own", "tcp-blocking"})
-    void shouldSayThatAnAddressIsTaken(final String spec) {
+    @ValueSource(strings = {"inproc", "tcp-nio", "tcp-nio?threading=internal", "tcp-blocking"})
+    void shouldReportAddressInUse(final String spec) {
         try (EchoServer server = new EchoServer(spec);
                 Node second = open(spec)) {
             assertThatThrownBy(() -> second.listen(server.address(), HANDLER))
@@ -41,18 +41,18 @@ class AddressErrorsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
-    void shouldSayThatAnAddressIsNotOurs(final String spec) {
+    void shouldReportNonLocalAddress(final String spec) {
         try (Node node = open(spec)) {
             assertThatThrownBy(() -> node.listen(new HostPort("192.0.2.1", 0), HANDLER))
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("address 192.0.2.1:0 is not one of this host's")
+                    .hasMessageContaining("address 192.0.2.1:0 is not a local address")
                     .hasMessageContaining("listen on 127.0.0.1");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "tcp-blocking"})
-    void shouldSayThatAHostIsUnknown(final String spec) {
+    void shouldReportUnknownHost(final String spec) {
         try (Node node = open(spec)) {
             assertThatThrownBy(() -> node.connect(new HostPort("no-such-host.invalid", 1), HANDLER))
                     .isInstanceOf(TransportException.class)
@@ -62,7 +62,7 @@ class AddressErrorsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"inproc", "tcp-nio", "tcp-blocking"})
-    void shouldSayWhichFormOfAddressIsWanted(final String spec) {
+    void shouldReportExpectedAddressForm(final String spec) {
         try (Node node = open(spec)) {
             for (final Address wrong : new Address[] {new LocalPath("/tmp/x"), new Channel("aeron:ipc", 1)}) {
                 assertThatThrownBy(() -> node.connect(wrong, HANDLER))
@@ -80,22 +80,22 @@ class AddressErrorsIT {
             strings = {
                 "tcp-nio",
                 "tcp-nio?wait=select",
-                "tcp-nio?driving=own",
+                "tcp-nio?threading=internal",
                 "tcp-blocking",
-                "tcp-blocking?driving=own"
+                "tcp-blocking?threading=internal"
             })
-    void shouldCallUnreachableWhereNobodyListens(final String spec) throws IOException {
-        final HostPort nobody;
+    void shouldCloseAsUnreachableWithoutListener(final String spec) throws IOException {
+        final HostPort unusedPort;
         try (ServerSocket socket = new ServerSocket(0)) {
-            nobody = new HostPort("127.0.0.1", socket.getLocalPort());
+            unusedPort = new HostPort("127.0.0.1", socket.getLocalPort());
         }
-        try (EchoClient client = new EchoClient(spec, nobody)) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.UNREACHABLE);
+        try (EchoClient client = new EchoClient(spec, unusedPort)) {
+            assertThat(client.awaitClosed()).isEqualTo(CloseReason.UNREACHABLE);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"inproc", "tcp-nio", "tcp-nio?wait=select", "tcp-nio?driving=own", "tcp-blocking"})
+    @ValueSource(strings = {"inproc", "tcp-nio", "tcp-nio?wait=select", "tcp-nio?threading=internal", "tcp-blocking"})
     void shouldFreeTheAddressWithTheListener(final String spec) {
         try (Node node = open(spec)) {
             final Listener first =
@@ -108,7 +108,7 @@ class AddressErrorsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"inproc", "tcp-nio", "tcp-nio?driving=own", "tcp-blocking"})
+    @ValueSource(strings = {"inproc", "tcp-nio", "tcp-nio?threading=internal", "tcp-blocking"})
     void shouldRefuseAClosedNode(final String spec) {
         final Node node = open(spec);
         node.close();

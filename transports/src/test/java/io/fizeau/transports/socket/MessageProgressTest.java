@@ -6,68 +6,68 @@ import org.junit.jupiter.api.Test;
 
 class MessageProgressTest {
     private static final long TIMEOUT_NS = 8_000;
-    private static final long LOOK_NS = MessageProgress.lookNs(TIMEOUT_NS);
+    private static final long CHECK_INTERVAL_NS = MessageProgress.checkIntervalNs(TIMEOUT_NS);
 
     private final MessageProgress progress = new MessageProgress(TIMEOUT_NS);
     private long nowNs = -5_000; // nanoTime may be negative
 
     @Test
-    void shouldFindAMessageThatStandsStill() {
-        progress.note(false, 10);
-        assertThat(isStuckAfter(7)).isFalse();
-        assertThat(isStuckAfter(2)).isTrue();
+    void shouldTimeOutStalledMessage() {
+        progress.update(false, 10);
+        assertThat(isTimedOutAfter(7)).isFalse();
+        assertThat(isTimedOutAfter(2)).isTrue();
     }
 
     @Test
-    void shouldFindOneThatGrowsByAByteAtATime() {
+    void shouldTimeOutMessageThatTricklesIn() {
         for (int bytes = 1; bytes <= 8; bytes++) {
-            progress.note(false, bytes);
-            assertThat(isStuckAfter(1)).isFalse();
+            progress.update(false, bytes);
+            assertThat(isTimedOutAfter(1)).isFalse();
         }
-        progress.note(false, 9);
-        assertThat(isStuckAfter(1)).isTrue();
+        progress.update(false, 9);
+        assertThat(isTimedOutAfter(1)).isTrue();
     }
 
     @Test
-    void shouldLeaveALongMessageTimeAsLongAsItGoesOn() {
+    void shouldNotTimeOutLongMessageThatMakesProgress() {
         for (int i = 1; i < 100; i++) {
-            progress.note(false, i * (64 << 10));
-            assertThat(isStuckAfter(7)).isFalse();
+            progress.update(false, i * (64 << 10));
+            assertThat(isTimedOutAfter(7)).isFalse();
         }
     }
 
     @Test
     void shouldNotMistakeOneMessageForTheNext() {
         for (int i = 1; i < 100; i++) {
-            progress.note(true, 10);
-            assertThat(isStuckAfter(5)).isFalse();
+            progress.update(true, 10);
+            assertThat(isTimedOutAfter(5)).isFalse();
         }
     }
 
     @Test
-    void shouldNotBlameThePeerWhenNothingIsUnfinished() {
-        progress.note(false, 10);
-        assertThat(isStuckAfter(5)).isFalse();
-        progress.note(true, 0);
-        assertThat(progress.isUnfinished()).isFalse();
-        assertThat(isStuckAfter(100)).isFalse();
+    void shouldNotTimeOutWithoutPartialMessage() {
+        progress.update(false, 10);
+        assertThat(isTimedOutAfter(5)).isFalse();
+        progress.update(true, 0);
+        assertThat(progress.hasPartialMessage()).isFalse();
+        assertThat(isTimedOutAfter(100)).isFalse();
     }
 
     @Test
-    void shouldNotBlameThePeerForAPauseOfThisProcess() {
-        progress.note(false, 10);
-        assertThat(isStuckAfter(1)).isFalse();
+    void shouldNotTimeOutAfterLocalPause() {
+        progress.update(false, 10);
+        assertThat(isTimedOutAfter(1)).isFalse();
         nowNs += 1_000 * TIMEOUT_NS;
-        assertThat(isStuckAfter(1)).isFalse();
-        assertThat(isStuckAfter(8)).isTrue();
+        assertThat(isTimedOutAfter(1)).isFalse();
+        assertThat(isTimedOutAfter(8)).isTrue();
     }
 
-    private boolean isStuckAfter(final int looks) {
-        boolean isStuck = false;
-        for (int i = 0; i < looks; i++) {
-            isStuck = progress.isStuck(nowNs);
-            nowNs += LOOK_NS;
+    private boolean isTimedOutAfter(final int checks) {
+        boolean isTimedOut = false;
+        for (int i = 0; i < checks; i++) {
+            isTimedOut = progress.isTimedOut(nowNs);
+            nowNs += CHECK_INTERVAL_NS;
         }
-        return isStuck;
+        return isTimedOut;
     }
 }

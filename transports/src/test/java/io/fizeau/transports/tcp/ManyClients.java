@@ -22,30 +22,30 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A process with a great many connections of one node: each sends its number and wants it back, time and again. */
+/** A client process with many connections on one node. Each repeatedly sends its index and expects it echoed. */
 final class ManyClients implements ConnectionHandler {
     private static final PrintStream OUT =
             new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
 
-    private static final int MOST_UNANSWERED = 512;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final int MAX_IN_FLIGHT = 512;
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final List<Connection> connections = new ArrayList<>();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[32]);
     private final Node node;
     private int open;
     private int closed;
-    private int answers;
-    private int wrong;
+    private int responses;
+    private int errorCount;
 
     private ManyClients(final Node node) {
         this.node = node;
     }
 
     /**
-     * Connects, makes some rounds, and holds the connections until its input ends. Says what it has seen in one line.
+     * Connects, runs the rounds, prints a one-line summary and holds the connections until stdin closes.
      *
-     * @param args the spec string, the address, how many connections, how many rounds.
+     * @param args the spec, the address, the connection count and the round count.
      */
     public static void main(final String[] args) throws IOException {
         final int count = Integer.parseInt(args[2]);
@@ -57,43 +57,43 @@ final class ManyClients implements ConnectionHandler {
             for (int round = 1; round < Integer.parseInt(args[3]); round++) {
                 clients.round();
             }
-            OUT.println("open " + clients.open + " answers " + clients.answers + " wrong " + clients.wrong + " closed "
-                    + clients.closed);
+            OUT.println("open " + clients.open + " answers " + clients.responses + " wrong " + clients.errorCount
+                    + " closed " + clients.closed);
             final int end = System.in.read();
             OUT.println("ended by " + end);
         }
     }
 
-    /** Not faster than they are answered: a listener's queue is no longer than it is. */
+    /** Limits the connects in flight so that the listen backlog does not overflow. */
     private void connect(final Address address, final int count) {
         for (int i = 0; i < count; i++) {
             final Connection connection = node.connect(address, this);
             connection.attach(i);
             connections.add(connection);
-            final int least = i - MOST_UNANSWERED;
-            pollUntil(() -> answers + closed > least);
+            final int minCompleted = i - MAX_IN_FLIGHT;
+            pollUntil(() -> responses + closed > minCompleted);
         }
-        pollUntil(() -> answers + closed == count);
+        pollUntil(() -> responses + closed == count);
     }
 
     private void round() {
-        final int before = answers;
+        final int before = responses;
         for (final Connection connection : connections) {
             send(connection);
             node.poll(64);
         }
-        pollUntil(() -> answers - before == connections.size());
+        pollUntil(() -> responses - before == connections.size());
     }
 
     private void send(final Connection connection) {
         message.putInt(0, (Integer) Objects.requireNonNull(connection.attachment()));
         if (connection.send(message, 0, 32) != SendStatus.ACCEPTED) {
-            wrong++;
+            errorCount++;
         }
     }
 
     private void pollUntil(final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
             node.poll(256);
         }
@@ -113,9 +113,9 @@ final class ManyClients implements ConnectionHandler {
     @Override
     public Delivery onMessage(
             final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        answers++;
+        responses++;
         if (length != 32 || !Integer.valueOf(buffer.getInt(offset)).equals(connection.attachment())) {
-            wrong++;
+            errorCount++;
         }
         return Delivery.CONSUMED;
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class ManyConnectionsIT {
     private static final int CONNECTIONS = 1_000;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(40);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(40);
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
 
@@ -35,13 +35,13 @@ class ManyConnectionsIT {
             strings = {
                 "tcp-nio?connectTimeout=30s",
                 "tcp-nio?connectTimeout=30s&wait=select",
-                "tcp-nio?connectTimeout=30s&sends=gathered"
+                "tcp-nio?connectTimeout=30s&sends=batched"
             })
     void shouldServeAThousandConnectionsOfOneNodeOnOneThread(final String spec) {
-        final int[] answers = new int[CONNECTIONS];
+        final int[] responses = new int[CONNECTIONS];
         final ConnectionHandler handler = (connection, buffer, offset, length) -> {
             assertThat(buffer.getInt(offset)).isEqualTo(connection.attachment());
-            answers[buffer.getInt(offset)]++;
+            responses[buffer.getInt(offset)]++;
             return Delivery.CONSUMED;
         };
         final List<Connection> connections = new ArrayList<>();
@@ -58,8 +58,8 @@ class ManyConnectionsIT {
             for (int round = 1; round <= 3; round++) {
                 sendToEach(connections);
                 final int expected = round;
-                pollUntil(node, () -> Arrays.stream(answers).allMatch(count -> count == expected));
-                assertThat(answers).containsOnly(expected);
+                pollUntil(node, () -> Arrays.stream(responses).allMatch(count -> count == expected));
+                assertThat(responses).containsOnly(expected);
             }
             assertThat(server.listener().acceptedCount()).isEqualTo(CONNECTIONS);
             assertThat(server.errors()).isEmpty();
@@ -77,7 +77,7 @@ class ManyConnectionsIT {
     }
 
     private static void pollUntil(final Node node, final BooleanSupplier condition) {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
             node.poll(64);
         }

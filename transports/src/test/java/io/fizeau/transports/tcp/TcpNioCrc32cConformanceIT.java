@@ -5,6 +5,6 @@ import io.fizeau.core.tck.TransportConformance;
 final class TcpNioCrc32cConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tcp-nio?driving=own+crc32c";
+        return "tcp-nio?threading=internal+crc32c";
     }
 }

@@ -5,6 +5,6 @@ import io.fizeau.core.tck.TransportConformance;
 final class TcpNioSelectNowConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tcp-nio?wait=select-now&driving=own";
+        return "tcp-nio?wait=select-now&threading=internal";
     }
 }

@@ -5,6 +5,6 @@ import io.fizeau.core.tck.TransportConformance;
 final class TcpNioUnframedConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tcp-nio?framing=none&driving=caller";
+        return "tcp-nio?framing=none&threading=caller";
     }
 }

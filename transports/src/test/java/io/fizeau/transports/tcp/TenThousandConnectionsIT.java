@@ -19,29 +19,32 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node, one thread, ten thousand peers, which another process holds: each process may have only so many files open. */
+/**
+ * Tests one node and thread with ten thousand peers. The clients run in another process because of the file descriptor
+ * limit.
+ */
 @Tag("alone")
 @Timeout(180)
 class TenThousandConnectionsIT {
     private static final int CONNECTIONS = 10_000;
     private static final int ROUNDS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int OTHER_FILES = 500;
 
     @BeforeAll
-    static void needFiles() {
+    static void assumeEnoughFileDescriptors() {
         final long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
         assumeTrue(
                 limit >= CONNECTIONS + OTHER_FILES,
-                () -> "a process here may have " + limit + " files open: raise the limit, ulimit -n "
-                        + (CONNECTIONS + OTHER_FILES));
+                () -> "the open file limit is " + limit + ": raise it with ulimit -n " + (CONNECTIONS + OTHER_FILES));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "uds"})
-    void shouldServeThemAllOnOneThreadAndForgetThem(final String spec) throws IOException, InterruptedException {
+    void shouldServeAllConnectionsOnOneThreadAndReleaseThem(final String spec)
+            throws IOException, InterruptedException {
         try (EchoServer server = new EchoServer(spec)) {
             final Process clients = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
@@ -60,9 +63,11 @@ class TenThousandConnectionsIT {
                 assertThat(out.readLine())
                         .isEqualTo("open " + CONNECTIONS + " answers " + CONNECTIONS * ROUNDS + " wrong 0 closed 0");
                 assertThat(server.listener().acceptedCount()).isEqualTo(CONNECTIONS);
-                assertThat(server.ends()).isEmpty();
+                assertThat(server.closeReasons()).isEmpty();
                 clients.destroyForcibly();
-                Awaitility.await().atMost(PATIENCE).until(() -> server.ends().size() == CONNECTIONS);
+                Awaitility.await()
+                        .atMost(TIMEOUT)
+                        .until(() -> server.closeReasons().size() == CONNECTIONS);
             } finally {
                 clients.destroyForcibly();
             }

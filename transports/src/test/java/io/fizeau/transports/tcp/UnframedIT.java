@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without framing, any program that opens a socket can be the peer. */
+/** Tests that any program with a plain socket can be the peer of an unframed transport. */
 @Timeout(60)
 class UnframedIT {
     @ParameterizedTest
@@ -27,9 +27,9 @@ class UnframedIT {
             strings = {
                 "tcp-nio?framing=none",
                 "tcp-nio?framing=none&wait=select",
-                "tcp-nio?framing=none&driving=own&sends=gathered"
+                "tcp-nio?framing=none&threading=internal&sends=batched"
             })
-    void shouldSendEverythingBackToAPeerThatShutsItsSideDown(final String spec) throws Exception {
+    void shouldEchoEverythingToHalfClosedPeer(final String spec) throws Exception {
         final long seed = System.nanoTime();
         final byte[] sent = new byte[8 << 20];
         new Random(seed).nextBytes(sent);
@@ -39,14 +39,14 @@ class UnframedIT {
             final byte[] echoed = socket.getInputStream().readAllBytes();
             sender.get(10, TimeUnit.SECONDS);
             assertThat(echoed).as("seed %d", seed).isEqualTo(sent);
-            Awaitility.await().until(() -> server.ends().contains(CloseReason.PEER_CLOSED));
+            Awaitility.await().until(() -> server.closeReasons().contains(CloseReason.PEER_CLOSED));
             assertThat(server.listener().rejectedCount()).isZero();
             assertThat(server.errors()).isEmpty();
         }
     }
 
     @Test
-    void shouldTakeAnythingForAMessage() throws IOException {
+    void shouldAcceptArbitraryBytes() throws IOException {
         try (EchoServer server = new EchoServer("tcp-nio?framing=none")) {
             for (final String greeting :
                     new String[] {"GET / HTTP/1.1\r\n\r\n", "\0\0\0\0", "\u00ff\u00ff\u00ff\u00ff\u00ff"}) {

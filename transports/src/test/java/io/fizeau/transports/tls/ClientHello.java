@@ -8,14 +8,14 @@ import java.util.Map;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** The first bytes of an honest client, for one that then says nothing more. */
+/** Generates a valid ClientHello, for clients that then stall. */
 final class ClientHello {
     private ClientHello() {}
 
     static byte[] bytes(final Path keys) throws SSLException {
         final SSLEngine engine = TlsContexts.of(
                         Settings.of("hello", TlsContexts.options(), Map.of("keys", keys.toString())))
-                .engine(false);
+                .newEngine(false);
         engine.beginHandshake();
         final ByteBuffer hello = ByteBuffer.allocate(32 << 10);
         engine.wrap(ByteBuffer.allocate(0), hello);

@@ -33,21 +33,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whoever is not what TLS asks for is refused and counted, named in one line at the end that refuses, and costs nobody else
- * anything.
+ * Tests that invalid TLS peers are rejected, counted and reported in one line by the rejecting side, without affecting
+ * other peers.
  */
 @Timeout(60)
 class HostileTlsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Path OURS = TestKeys.folder();
-    private static final byte[] TLS_RECORD_OF_A_LONG_HELLO = {
-        22, 3, 1, 0x40, 0, 1, (byte) 0xff, (byte) 0xff, (byte) 0xff
-    };
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Path TRUSTED_KEYS = TestKeys.directory();
+    private static final byte[] OVERSIZED_HELLO_RECORD = {22, 3, 1, 0x40, 0, 1, (byte) 0xff, (byte) 0xff, (byte) 0xff};
 
     static Stream<String> transports() {
         return Stream.of(
                 "tls-nio?",
-                "tls-nio?driving=own&provider=conscrypt&",
+                "tls-nio?threading=internal&provider=conscrypt&",
                 "tls-blocking?",
                 "tls-blocking?provider=conscrypt&");
     }
@@ -55,13 +53,15 @@ class HostileTlsIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldRefuseAServerWhoseCertificateIsNotTrusted(final String transport) {
-        try (EchoServer server = new EchoServer(transport + "keys=" + OURS);
-                EchoClient friend = new EchoClient(transport + "keys=" + OURS, server.address()).opened();
-                RefusedClient client = new RefusedClient(transport + "keys=" + TestKeys.foreign(), server.address())) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.complaints(), "is not one that this end trusts");
+        try (EchoServer server = new EchoServer(transport + "keys=" + TRUSTED_KEYS);
+                EchoClient validClient =
+                        new EchoClient(transport + "keys=" + TRUSTED_KEYS, server.address()).awaitOpen();
+                RejectedClient client =
+                        new RejectedClient(transport + "keys=" + TestKeys.foreign(), server.address())) {
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            assertOneLine(client.errorMessages(), "is not trusted");
             assertRejected(server, 1, "");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
@@ -69,9 +69,10 @@ class HostileTlsIT {
     @MethodSource("transports")
     void shouldRefuseAServerWhoseCertificateHasExpired(final String transport) {
         try (EchoServer server = new EchoServer(transport + "keys=" + TestKeys.expired());
-                RefusedClient client = new RefusedClient(transport + "keys=" + TestKeys.expired(), server.address())) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.complaints(), "expired on");
+                RejectedClient client =
+                        new RejectedClient(transport + "keys=" + TestKeys.expired(), server.address())) {
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            assertOneLine(client.errorMessages(), "expired on");
             assertRejected(server, 1, "");
         }
     }
@@ -79,107 +80,107 @@ class HostileTlsIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldRefuseAClientWhoseCertificateIsNotTrusted(final String transport) {
-        refusesClient(
-                transport,
-                "clientAuth=true&keys=" + TestKeys.trusting(TestKeys.foreign()),
-                "is not one that this end trusts");
+        assertClientRejected(
+                transport, "clientAuth=true&keys=" + TestKeys.trusting(TestKeys.foreign()), "is not trusted");
     }
 
     @ParameterizedTest
     @MethodSource("transports")
     void shouldRefuseAClientWhoseCertificateHasExpired(final String transport) {
-        refusesClient(transport, "clientAuth=true&keys=" + TestKeys.trusting(TestKeys.expired()), "expired on");
+        assertClientRejected(transport, "clientAuth=true&keys=" + TestKeys.trusting(TestKeys.expired()), "expired on");
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseAClientWithoutACertificateWhereOneIsAskedFor(final String transport) {
-        refusesClient(transport, "keys=" + OURS, "it showed no certificate");
+    void shouldRejectClientWithoutCertificateUnderMutualTls(final String transport) {
+        assertClientRejected(transport, "keys=" + TRUSTED_KEYS, "it presented no certificate");
     }
 
-    private static void refusesClient(final String transport, final String clientOptions, final String why) {
-        final String mutual = transport + "clientAuth=true&keys=" + OURS;
+    private static void assertClientRejected(final String transport, final String clientOptions, final String reason) {
+        final String mutual = transport + "clientAuth=true&keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(mutual);
-                EchoClient friend = new EchoClient(mutual, server.address()).opened();
-                RefusedClient client = new RefusedClient(transport + clientOptions, server.address())) {
-            // In TLS 1.3 a client has finished before its certificate is looked at; what it hears depends on what the
-            // server's kernel had not read of it yet.
-            assertThat(client.awaitEnd()).isIn(CloseReason.PROTOCOL_ERROR, CloseReason.PEER_LOST);
-            assertRejected(server, 1, why);
-            friend.roundTrip(32);
-            assertThat(server.ends()).as("the handler never met it").isEmpty();
+                EchoClient validClient = new EchoClient(mutual, server.address()).awaitOpen();
+                RejectedClient client = new RejectedClient(transport + clientOptions, server.address())) {
+            // In TLS 1.3 the client completes the handshake before its certificate is verified. Whether it sees the
+            // alert or a reset depends on whether the server had unread data.
+            assertThat(client.awaitClose()).isIn(CloseReason.PROTOCOL_ERROR, CloseReason.PEER_LOST);
+            assertRejected(server, 1, reason);
+            validClient.roundTrip(32);
+            assertThat(server.closeReasons())
+                    .as("the handler never saw it open")
+                    .isEmpty();
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseWhoSpeaksNoTls(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    void shouldRejectPlaintextClient(final String transport) throws IOException {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                RefusedClient plain = new RefusedClient("tcp-nio", server.address())) {
-            assertThat(plain.awaitEnd())
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                RejectedClient plain = new RejectedClient("tcp-nio", server.address())) {
+            assertThat(plain.awaitClose())
                     .isIn(CloseReason.PEER_CLOSED, CloseReason.PEER_LOST, CloseReason.PROTOCOL_ERROR);
             assertRejected(server, 1, "it does not speak TLS");
             try (Socket web = connect(server.address())) {
                 web.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
-                awaitEnd(web);
+                awaitClose(web);
             }
             assertRejected(server, 2, "it does not speak TLS");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldNotBelieveAServerThatSpeaksNoTls(final String transport) {
+    void shouldRejectPlaintextServer(final String transport) {
         try (EchoServer server = new EchoServer("tcp-nio");
-                EchoClient friend = new EchoClient("tcp-nio", server.address()).opened();
-                RefusedClient client = new RefusedClient(transport + "keys=" + OURS, server.address())) {
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.complaints(), "start both ends with the same transport");
-            await().atMost(PATIENCE).until(() -> server.listener().rejectedCount() == 1);
-            friend.roundTrip(32);
+                EchoClient validClient = new EchoClient("tcp-nio", server.address()).awaitOpen();
+                RejectedClient client = new RejectedClient(transport + "keys=" + TRUSTED_KEYS, server.address())) {
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            assertOneLine(client.errorMessages(), "start both ends with the same transport");
+            await().atMost(TIMEOUT).until(() -> server.listener().rejectedCount() == 1);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseAClientOfAnOlderTls(final String transport) throws Exception {
-        final String spec = transport + "keys=" + OURS;
+    void shouldRejectTls12Client(final String transport) throws Exception {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                Socket below = connect(server.address());
-                SSLSocket old =
-                        (SSLSocket) SSLContext.getDefault().getSocketFactory().createSocket(below, null, -1, true)) {
-            old.setEnabledProtocols(new String[] {"TLSv1.2"});
-            assertThatHandshakeFails(old);
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                Socket tcpSocket = connect(server.address());
+                SSLSocket tls12Socket = (SSLSocket)
+                        SSLContext.getDefault().getSocketFactory().createSocket(tcpSocket, null, -1, true)) {
+            tls12Socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            assertThatHandshakeFails(tls12Socket);
             assertRejected(server, 1, "it does not speak TLS 1.3");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldRefuseAServerOfAnOlderTls(final String transport) throws Exception {
+    void shouldRejectTls12Server(final String transport) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                RefusedClient client = new RefusedClient(
-                        transport + "keys=" + OURS, new HostPort("127.0.0.1", listener.getLocalPort()))) {
-            final Thread server = new Thread(() -> serveOldTls(listener));
+                RejectedClient client = new RejectedClient(
+                        transport + "keys=" + TRUSTED_KEYS, new HostPort("127.0.0.1", listener.getLocalPort()))) {
+            final Thread server = new Thread(() -> serveTls12(listener));
             server.start();
-            assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.complaints(), "refused 127.0.0.1:" + listener.getLocalPort());
+            assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            assertOneLine(client.errorMessages(), "refused 127.0.0.1:" + listener.getLocalPort());
             server.join();
         }
     }
 
-    private static void serveOldTls(final ServerSocket listener) {
-        try (Socket below = listener.accept();
-                SSLSocket old =
-                        (SSLSocket) SSLContext.getDefault().getSocketFactory().createSocket(below, null, -1, true)) {
-            old.setUseClientMode(false);
-            old.setEnabledProtocols(new String[] {"TLSv1.2"});
-            assertThatHandshakeFails(old);
+    private static void serveTls12(final ServerSocket listener) {
+        try (Socket tcpSocket = listener.accept();
+                SSLSocket tls12Socket = (SSLSocket)
+                        SSLContext.getDefault().getSocketFactory().createSocket(tcpSocket, null, -1, true)) {
+            tls12Socket.setUseClientMode(false);
+            tls12Socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            assertThatHandshakeFails(tls12Socket);
         } catch (final Exception e) {
             throw new AssertionError(e);
         }
@@ -187,37 +188,37 @@ class HostileTlsIT {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldNotBeHeldUpByWhoNeverFinishesTheHandshake(final String transport) throws IOException {
-        final String spec = transport + "connectTimeout=400ms&keys=" + OURS;
+    void shouldTimeOutStalledHandshakeWithoutBlockingOthers(final String transport) throws IOException {
+        final String spec = transport + "connectTimeout=400ms&keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
                 Socket silent = connect(server.address());
-                Socket stammering = connect(server.address());
-                Socket deaf = connect(server.address())) {
-            stammering.getOutputStream().write(TLS_RECORD_OF_A_LONG_HELLO, 0, 3);
-            deaf.getOutputStream().write(ClientHello.bytes(OURS));
-            friend.roundTrip(32);
-            awaitEnd(silent);
-            awaitEnd(stammering);
-            awaitEnd(deaf);
+                Socket partialHeader = connect(server.address());
+                Socket stalledAfterHello = connect(server.address())) {
+            partialHeader.getOutputStream().write(OVERSIZED_HELLO_RECORD, 0, 3);
+            stalledAfterHello.getOutputStream().write(ClientHello.bytes(TRUSTED_KEYS));
+            validClient.roundTrip(32);
+            awaitClose(silent);
+            awaitClose(partialHeader);
+            awaitClose(stalledAfterHello);
             assertRejected(server, 3, "its handshake took longer than 400 ms");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldCountWhoLeavesInTheMiddleOfTheHandshake(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    void shouldCountPeerThatClosesDuringHandshake(final String transport) throws IOException {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened()) {
-            connect(server.address()).close(); // without a word: that is nobody's business
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen()) {
+            connect(server.address()).close(); // sends nothing, so it is not counted
             try (Socket leaving = connect(server.address())) {
-                final byte[] hello = ClientHello.bytes(OURS);
+                final byte[] hello = ClientHello.bytes(TRUSTED_KEYS);
                 leaving.getOutputStream().write(hello, 0, hello.length / 2);
             }
-            assertRejected(server, 1, "it ended the connection in the handshake");
-            friend.roundTrip(32);
+            assertRejected(server, 1, "closed the connection during the handshake");
+            validClient.roundTrip(32);
         }
     }
 
@@ -225,28 +226,28 @@ class HostileTlsIT {
     @MethodSource("transports")
     void shouldNotWaitForAServerThatNeverFinishesTheHandshake(final String transport) throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            final Thread server = new Thread(() -> drip(listener));
+            final Thread server = new Thread(() -> trickle(listener));
             server.start();
-            try (RefusedClient client = new RefusedClient(
-                    transport + "connectTimeout=400ms&keys=" + OURS,
+            try (RejectedClient client = new RejectedClient(
+                    transport + "connectTimeout=400ms&keys=" + TRUSTED_KEYS,
                     new HostPort("127.0.0.1", listener.getLocalPort()))) {
-                assertThat(client.awaitEnd()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-                assertOneLine(client.complaints(), "its handshake took longer than 400 ms");
+                assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+                assertOneLine(client.errorMessages(), "its handshake took longer than 400 ms");
             }
             server.join();
         }
     }
 
-    /** Each byte comes in time, the record they are of never does. */
-    private static void drip(final ServerSocket listener) {
+    /** Sends bytes within the read timeout but never completes the record. */
+    private static void trickle(final ServerSocket listener) {
         try (Socket client = listener.accept()) {
             client.setSoTimeout(20);
-            client.getOutputStream().write(TLS_RECORD_OF_A_LONG_HELLO, 0, 5);
+            client.getOutputStream().write(OVERSIZED_HELLO_RECORD, 0, 5);
             while (!isEndedWithinTimeout(client)) {
                 client.getOutputStream().write(1);
             }
         } catch (final SocketException expected) {
-            // The client has left.
+            // The client has closed.
         } catch (final IOException e) {
             throw new AssertionError(e);
         }
@@ -262,76 +263,76 @@ class HostileTlsIT {
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldNotGatherAHandshakeWithoutEnd(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    void shouldRejectOversizedHandshakeMessage(final String transport) throws IOException {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
                 Socket flood = connect(server.address())) {
             final byte[] record = new byte[5 + 0x4000];
-            System.arraycopy(TLS_RECORD_OF_A_LONG_HELLO, 0, record, 0, TLS_RECORD_OF_A_LONG_HELLO.length);
+            System.arraycopy(OVERSIZED_HELLO_RECORD, 0, record, 0, OVERSIZED_HELLO_RECORD.length);
             // Of sixteen megabytes that are announced only half are sent, so the server has to refuse them early.
             try {
                 for (int i = 0; i < 512; i++) {
                     flood.getOutputStream().write(record);
                 }
             } catch (final SocketException expected) {
-                // The server has left.
+                // The server has closed.
             }
-            assertRejected(server, 1, "its TLS is wrong");
-            friend.roundTrip(32);
+            assertRejected(server, 1, "TLS protocol error");
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldNeverDeliverWhatWasAltered(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    void shouldNeverDeliverTamperedData(final String transport) throws IOException {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                Meddler meddler = new Meddler(server.address());
-                RefusedClient victim = new RefusedClient(spec, meddler.address()).opened()) {
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                TamperingProxy proxy = new TamperingProxy(server.address());
+                RejectedClient victim = new RejectedClient(spec, proxy.address()).awaitOpen()) {
             victim.send();
             victim.awaitMessage();
-            meddler.alter();
+            proxy.startTampering();
             victim.send();
-            assertRejected(server, 1, "its TLS is wrong");
-            assertThat(server.ends()).containsExactly(CloseReason.PROTOCOL_ERROR);
-            friend.roundTrip(32);
+            assertRejected(server, 1, "TLS protocol error");
+            assertThat(server.closeReasons()).containsExactly(CloseReason.PROTOCOL_ERROR);
+            validClient.roundTrip(32);
         }
     }
 
     @ParameterizedTest
     @MethodSource("transports")
-    void shouldTellAStreamThatWasCutOffFromOneThatEnded(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    void shouldDistinguishTruncationFromOrderlyClose(final String transport) throws IOException {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec)) {
-            try (EchoClient client = new EchoClient(spec, server.address()).opened()) {
+            try (EchoClient client = new EchoClient(spec, server.address()).awaitOpen()) {
                 client.roundTrip(64);
             }
-            await().atMost(PATIENCE).until(() -> server.ends().size() == 1);
-            try (Meddler meddler = new Meddler(server.address());
-                    EchoClient victim = new EchoClient(spec, meddler.address()).opened()) {
+            await().atMost(TIMEOUT).until(() -> server.closeReasons().size() == 1);
+            try (TamperingProxy proxy = new TamperingProxy(server.address());
+                    EchoClient victim = new EchoClient(spec, proxy.address()).awaitOpen()) {
                 victim.roundTrip(64);
-                meddler.cutOff();
-                assertThat(victim.awaitEnd()).isEqualTo(CloseReason.PEER_LOST);
-                await().atMost(PATIENCE).until(() -> server.ends().size() == 2);
+                proxy.truncate();
+                assertThat(victim.awaitClosed()).isEqualTo(CloseReason.PEER_LOST);
+                await().atMost(TIMEOUT).until(() -> server.closeReasons().size() == 2);
             }
-            assertThat(server.ends()).containsExactly(CloseReason.PEER_CLOSED, CloseReason.PEER_LOST);
+            assertThat(server.closeReasons()).containsExactly(CloseReason.PEER_CLOSED, CloseReason.PEER_LOST);
             assertThat(server.listener().rejectedCount()).isZero();
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tls-nio?", "tls-nio?driving=own&wait=select&", "tls-nio?provider=conscrypt&"})
-    void shouldNotMakeNewKeysWithoutEnd(final String transport) throws IOException {
-        final String spec = transport + "keys=" + OURS;
+    @ValueSource(strings = {"tls-nio?", "tls-nio?threading=internal&wait=select&", "tls-nio?provider=conscrypt&"})
+    void shouldRejectKeyUpdateFlood(final String transport) throws IOException {
+        final String spec = transport + "keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
-                EchoClient friend = new EchoClient(spec, server.address()).opened();
-                Socket below = connect(server.address());
-                SSLSocket flood = contexts().over(below, false)) {
+                EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();
+                Socket tcpSocket = connect(server.address());
+                SSLSocket flood = contexts().newSocket(tcpSocket, false)) {
             flood.startHandshake();
             flood.getOutputStream()
-                    .write(Framing.introduction(friend.connection().maxMessageBytes()));
+                    .write(Framing.preface(validClient.connection().maxMessageBytes()));
             int requests = 0;
             try {
                 for (; requests < 100_000; requests++) {
@@ -342,45 +343,45 @@ class HostileTlsIT {
             }
             assertThat(requests).isLessThan(100_000);
             assertRejected(server, 1, "");
-            friend.roundTrip(32);
+            validClient.roundTrip(32);
         }
     }
 
     private static TlsContexts contexts() {
-        return TlsContexts.of(Settings.of("flood", TlsContexts.options(), Map.of("keys", OURS.toString())));
+        return TlsContexts.of(Settings.of("flood", TlsContexts.options(), Map.of("keys", TRUSTED_KEYS.toString())));
     }
 
-    private static void assertRejected(final EchoServer server, final int count, final String why) {
-        await().atMost(PATIENCE).until(() -> server.listener().rejectedCount() == count);
-        await().atMost(PATIENCE).until(() -> server.errors().size() >= count);
+    private static void assertRejected(final EchoServer server, final int count, final String reason) {
+        await().atMost(TIMEOUT).until(() -> server.listener().rejectedCount() == count);
+        await().atMost(TIMEOUT).until(() -> server.errors().size() >= count);
         assertThat(server.errors())
                 .hasSize(count)
                 .last()
                 .satisfies(error -> assertThat(error.getMessage())
-                        .contains(why, " refused 127.0.0.1:")
+                        .contains(reason, " refused 127.0.0.1:")
                         .doesNotContain("\n"));
     }
 
-    private static void assertOneLine(final List<String> complaints, final String why) {
-        assertThat(complaints)
+    private static void assertOneLine(final List<String> errorMessages, final String reason) {
+        assertThat(errorMessages)
                 .singleElement()
-                .satisfies(line -> assertThat(line).contains(why).doesNotContain("\n"));
+                .satisfies(line -> assertThat(line).contains(reason).doesNotContain("\n"));
     }
 
-    private static void assertThatHandshakeFails(final SSLSocket old) throws IOException {
-        old.setSoTimeout((int) PATIENCE.toMillis());
+    private static void assertThatHandshakeFails(final SSLSocket tls12Socket) throws IOException {
+        tls12Socket.setSoTimeout((int) TIMEOUT.toMillis());
         try {
-            old.startHandshake();
+            tls12Socket.startHandshake();
         } catch (final SSLException | SocketException e) {
             return;
         }
-        throw new AssertionError("TLS 1.2 was spoken");
+        throw new AssertionError("a TLS 1.2 handshake succeeded");
     }
 
-    private static void awaitEnd(final Socket stranger) throws IOException {
+    private static void awaitClose(final Socket invalidPeer) throws IOException {
         try {
-            while (stranger.getInputStream().read() >= 0) {
-                // What the server says before it leaves is its own affair.
+            while (invalidPeer.getInputStream().read() >= 0) {
+                // Discard what the server sends before closing.
             }
         } catch (final SocketException e) {
             assertThat(e).hasMessageContaining("reset");
@@ -389,7 +390,7 @@ class HostileTlsIT {
 
     private static Socket connect(final Address address) throws IOException {
         final Socket socket = new Socket();
-        socket.setSoTimeout((int) PATIENCE.toMillis());
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket.connect(((HostPort) address).resolve());
         return socket;
     }

@@ -6,6 +6,6 @@ import io.fizeau.transports.keys.TestKeys;
 final class TlsBlockingConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tls-blocking?keys=" + TestKeys.folder();
+        return "tls-blocking?keys=" + TestKeys.directory();
     }
 }

@@ -6,6 +6,6 @@ import io.fizeau.transports.keys.TestKeys;
 final class TlsNioConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tls-nio?keys=" + TestKeys.folder();
+        return "tls-nio?keys=" + TestKeys.directory();
     }
 }

@@ -3,10 +3,10 @@ package io.fizeau.transports.tls;
 import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.transports.keys.TestKeys;
 
-/** Another implementation of the engine, and clients that prove who they are. */
+/** Runs the TCK with Conscrypt's engine and mutual TLS. */
 final class TlsNioConscryptConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tls-nio?driving=caller&provider=conscrypt&clientAuth=true&keys=" + TestKeys.folder();
+        return "tls-nio?threading=caller&provider=conscrypt&clientAuth=true&keys=" + TestKeys.directory();
     }
 }

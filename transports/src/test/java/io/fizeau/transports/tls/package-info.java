@@ -1,4 +1,4 @@
-/** Transports over TLS against the kit, and against peers that mean harm. */
+/** Conformance and hostile-peer tests of the TLS transports. */
 @NullMarked
 package io.fizeau.transports.tls;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What may be in the way of a listener's socket file, and what becomes of the file. */
+/** Tests the creation, replacement and removal of a listener's socket file. */
 @Timeout(30)
 class SocketFileIT {
     private static final ConnectionHandler HANDLER = (connection, buffer, offset, length) -> Delivery.CONSUMED;
@@ -42,27 +42,27 @@ class SocketFileIT {
     private static final Path PYTHON = Path.of("/usr/bin/python3");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void shouldRefuseAFileThatIsNoSocketAndLeaveItAlone() throws IOException {
-        final Path file = Files.writeString(folder.resolve("notes"), "mine");
-        assertRefused(file, "a file is there that is no socket");
+    void shouldRejectAndPreserveNonSocketFile() throws IOException {
+        final Path file = Files.writeString(directory.resolve("notes"), "mine");
+        assertRefused(file, "the existing file is not a socket");
         assertThat(file).hasContent("mine");
-        final Path link = Files.createSymbolicLink(folder.resolve("link"), file);
-        assertRefused(link, "a file is there that is no socket");
+        final Path link = Files.createSymbolicLink(directory.resolve("link"), file);
+        assertRefused(link, "the existing file is not a socket");
         assertThat(link).isSymbolicLink();
-        assertRefused(Files.createDirectory(folder.resolve("folder")), "a file is there that is no socket");
+        assertRefused(Files.createDirectory(directory.resolve("folder")), "the existing file is not a socket");
     }
 
     @Test
-    void shouldRefuseASocketAtWhichSomebodyListensAndLeaveHimAlone() {
-        final Path file = folder.resolve("busy");
+    void shouldRejectAndPreserveLiveSocket() {
+        final Path file = directory.resolve("busy");
         try (EchoServer server = new EchoServer("uds", new LocalPath(file.toString()));
-                EchoClient friend = new EchoClient("uds", server.address()).opened()) {
+                EchoClient validClient = new EchoClient("uds", server.address()).awaitOpen()) {
             assertRefused(file, "another process listens there");
-            friend.roundTrip(32);
-            try (EchoClient second = new EchoClient("uds", server.address()).opened()) {
+            validClient.roundTrip(32);
+            try (EchoClient second = new EchoClient("uds", server.address()).awaitOpen()) {
                 second.roundTrip(32);
             }
             assertThat(server.listener().rejectedCount()).isZero();
@@ -70,11 +70,11 @@ class SocketFileIT {
     }
 
     @Test
-    void shouldRefuseASocketWhoseQueueIsFull() throws IOException {
-        final Path file = folder.resolve("full");
-        try (ServerSocketChannel deaf = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    void shouldRejectSocketWithFullBacklog() throws IOException {
+        final Path file = directory.resolve("full");
+        try (ServerSocketChannel nonAccepting = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
                 Node node = open()) {
-            deaf.bind(UnixDomainSocketAddress.of(file), 1);
+            nonAccepting.bind(UnixDomainSocketAddress.of(file), 1);
             for (int i = 0; i < 4; i++) {
                 node.connect(new LocalPath(file.toString()), HANDLER);
             }
@@ -83,44 +83,44 @@ class SocketFileIT {
     }
 
     @Test
-    void shouldRefuseASocketThatBelongsToSomebodyElse() throws IOException {
-        final Path file = leftOver("foreign");
-        final String stranger = "65534";
+    void shouldRejectSocketOfAnotherUser() throws IOException {
+        final Path file = createStaleSocketFile("foreign");
+        final String otherUid = "65534";
         try {
-            Files.setAttribute(file, "unix:uid", Integer.valueOf(stranger), LinkOption.NOFOLLOW_LINKS);
+            Files.setAttribute(file, "unix:uid", Integer.valueOf(otherUid), LinkOption.NOFOLLOW_LINKS);
         } catch (final IOException | UnsupportedOperationException e) {
             assumeTrue(false, "only root can give a file away: " + e);
         }
         assertRefused(file, "the socket there belongs to");
-        assertThat(folder).isDirectoryContaining(file::equals);
-        assertThat(folder).isDirectoryNotContaining("glob:**/.f*");
+        assertThat(directory).isDirectoryContaining(file::equals);
+        assertThat(directory).isDirectoryNotContaining("glob:**/.f*");
     }
 
     @Test
-    void shouldReplaceWhatAKilledProcessHasLeft() throws IOException {
-        final Path file = leftOver("stale");
+    void shouldReplaceStaleSocketFile() throws IOException {
+        final Path file = createStaleSocketFile("stale");
         try (EchoServer server = new EchoServer("uds", new LocalPath(file.toString()));
-                EchoClient client = new EchoClient("uds", server.address()).opened()) {
+                EchoClient client = new EchoClient("uds", server.address()).awaitOpen()) {
             client.roundTrip(32);
         }
         assertThat(file).doesNotExist();
     }
 
     @Test
-    void shouldLetNobodyElseInAndRemoveTheFileWithTheListener() throws IOException {
-        final Path file = folder.resolve("ours");
+    void shouldRestrictFileToOwnerAndRemoveItOnClose() throws IOException {
+        final Path file = directory.resolve("ours");
         try (Node node = open()) {
             final Listener listener = node.listen(new LocalPath(file.toString()), HANDLER);
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
             listener.close();
-            assertThat(folder).isEmptyDirectory();
+            assertThat(directory).isEmptyDirectory();
         }
     }
 
     @Test
-    void shouldNotTalkToAnotherUsersListener() throws IOException {
-        final Path file = folder.resolve("theirs");
+    void shouldNotConnectToListenerOfAnotherUser() throws IOException {
+        final Path file = directory.resolve("theirs");
         assumeTrue(Files.isExecutable(PYTHON), "python3 is not here");
         final Process other = new ProcessBuilder(
                         PYTHON.toString(),
@@ -131,11 +131,11 @@ class SocketFileIT {
                         file.toString())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        try (BufferedReader said = other.inputReader(StandardCharsets.US_ASCII)) {
-            assumeTrue("listening".equals(said.readLine()), "only root can become another user");
+        try (BufferedReader stdout = other.inputReader(StandardCharsets.US_ASCII)) {
+            assumeTrue("listening".equals(stdout.readLine()), "only root can become another user");
             for (final String spec : new String[] {"uds", "uds?wait=block"}) {
                 final List<String> errors = new CopyOnWriteArrayList<>();
-                final List<CloseReason> ends = new CopyOnWriteArrayList<>();
+                final List<CloseReason> closeReasons = new CopyOnWriteArrayList<>();
                 try (Node node = Transports.installed()
                         .resolve(spec)
                         .open(NodeContext.named("test", e -> errors.add(String.valueOf(e.getMessage()))))) {
@@ -148,20 +148,20 @@ class SocketFileIT {
 
                         @Override
                         public void onClosed(final Connection on, final CloseReason reason) {
-                            ends.add(reason);
+                            closeReasons.add(reason);
                         }
                     });
-                    while (ends.isEmpty()) {
+                    while (closeReasons.isEmpty()) {
                         node.poll(1);
                         connection.poll(1);
                     }
                 }
-                assertThat(ends).containsExactly(CloseReason.PROTOCOL_ERROR);
+                assertThat(closeReasons).containsExactly(CloseReason.PROTOCOL_ERROR);
                 assertThat(errors)
                         .singleElement()
                         .asString()
                         .startsWith("uds refused " + file)
-                        .contains("the process that listens there is of the user ");
+                        .contains("the listening process belongs to user ");
             }
         } finally {
             other.destroy();
@@ -169,11 +169,11 @@ class SocketFileIT {
     }
 
     @Test
-    void shouldNotRemoveAFileThatHasTakenThePlaceOfItsOwn() throws IOException {
-        final Path file = folder.resolve("replaced");
+    void shouldNotRemoveReplacedFile() throws IOException {
+        final Path file = directory.resolve("replaced");
         try (Node node = open()) {
             final Listener listener = node.listen(new LocalPath(file.toString()), HANDLER);
-            Files.move(file, folder.resolve("moved"));
+            Files.move(file, directory.resolve("moved"));
             Files.writeString(file, "another's");
             listener.close();
             assertThat(file).hasContent("another's");
@@ -182,28 +182,28 @@ class SocketFileIT {
 
     @Test
     void shouldNameThePathThatIsTooLong() {
-        final String path = folder.resolve("x".repeat(120)).toString();
+        final String path = directory.resolve("x".repeat(120)).toString();
         try (Node node = open()) {
             assertThatThrownBy(() -> node.listen(new LocalPath(path), HANDLER))
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("bytes long: the path of a Unix socket may have 107 (108 with its end)");
+                    .hasMessageContaining("bytes long: a Unix socket path is limited to 107 (108 including the NUL)");
             assertThatThrownBy(() -> node.connect(new LocalPath(path), HANDLER)).hasMessageContaining(path);
         }
     }
 
     @Test
-    void shouldNameTheFolderThatIsNotThere() {
+    void shouldReportMissingDirectory() {
         try (Node node = open()) {
-            final String path = folder.resolve("nowhere/at-all").toString();
+            final String path = directory.resolve("nowhere/at-all").toString();
             assertThatThrownBy(() -> node.listen(new LocalPath(path), HANDLER))
                     .isInstanceOf(TransportException.class)
                     .hasMessageContaining("cannot listen at " + path)
-                    .hasMessageContaining("choose a path in a folder that exists");
+                    .hasMessageContaining("choose a path in an existing directory");
         }
     }
 
     @Test
-    void shouldSayWhichFormOfAddressIsWanted() {
+    void shouldReportExpectedAddressForm() {
         try (Node node = open()) {
             assertThatThrownBy(() -> node.connect(new HostPort("127.0.0.1", 1), HANDLER))
                     .isInstanceOf(TransportException.class)
@@ -213,29 +213,30 @@ class SocketFileIT {
     }
 
     @Test
-    void shouldCallUnreachableWhereNobodyListens() throws IOException {
-        for (final Path nobody :
-                new Path[] {folder.resolve("none"), leftOver("old"), Files.createFile(folder.resolve("f"))}) {
-            try (EchoClient client = new EchoClient("uds", new LocalPath(nobody.toString()))) {
-                assertThat(client.awaitEnd()).isEqualTo(CloseReason.UNREACHABLE);
+    void shouldCloseAsUnreachableWithoutListener() throws IOException {
+        for (final Path deadPath : new Path[] {
+            directory.resolve("none"), createStaleSocketFile("old"), Files.createFile(directory.resolve("f"))
+        }) {
+            try (EchoClient client = new EchoClient("uds", new LocalPath(deadPath.toString()))) {
+                assertThat(client.awaitClosed()).isEqualTo(CloseReason.UNREACHABLE);
             }
         }
     }
 
-    /** A socket file without a socket. */
-    private Path leftOver(final String name) throws IOException {
-        final Path file = folder.resolve(name);
+    /** Creates a socket file without a listener. */
+    private Path createStaleSocketFile(final String name) throws IOException {
+        final Path file = directory.resolve(name);
         try (ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.bind(UnixDomainSocketAddress.of(file));
         }
         return file;
     }
 
-    private static void assertRefused(final Path file, final String why) {
+    private static void assertRefused(final Path file, final String reason) {
         try (Node node = open()) {
             assertThatThrownBy(() -> node.listen(new LocalPath(file.toString()), HANDLER))
                     .isInstanceOf(TransportException.class)
-                    .hasMessageStartingWith("address " + file + " is taken: " + why)
+                    .hasMessageStartingWith("address " + file + " is taken: " + reason)
                     .hasMessageEndingWith("; choose another path")
                     .hasMessageNotContaining("\n");
         }

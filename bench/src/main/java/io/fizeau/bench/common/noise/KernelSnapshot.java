@@ -1,6 +1,5 @@
 package io.fizeau.bench.common.noise;
 
-import io.fizeau.bench.common.noise.NoiseFigure.NoiseValue;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.ProtocolCounters;
 import java.util.EnumMap;
@@ -9,22 +8,23 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * What the kernel had counted at one moment, see proc(5). Each counter is a text: a number, or why it cannot be read. Immutable.
+ * A snapshot of kernel counters; see proc(5). Each string holds a number or the reason why it is unavailable.
+ * Immutable.
  *
- * @param steal ticks stolen, by processor.
- * @param involuntary involuntary context switches, by thread of this process.
- * @param pressureUs microseconds in which some thread waited for a processor.
- * @param datagramDrops datagrams that found their socket's buffer full, IPv4 and IPv6.
- * @param backlogDrops packets that found the kernel's backlog full.
- * @param load the load average.
+ * @param stealTicks the steal time in ticks, per CPU.
+ * @param involuntarySwitches the involuntary context switches, per thread of this process.
+ * @param pressureUs the CPU pressure stall time (PSI "some").
+ * @param datagramDrops the UDP receive buffer overflows, IPv4 and IPv6.
+ * @param backlogDrops the packets dropped by full backlog queues.
+ * @param loadAverage the load average.
  */
 record KernelSnapshot(
-        Map<String, Long> steal,
-        Map<String, Long> involuntary,
+        Map<String, Long> stealTicks,
+        Map<String, Long> involuntarySwitches,
         String pressureUs,
         String datagramDrops,
         String backlogDrops,
-        String load) {
+        String loadAverage) {
     private static final String STAT = "/proc/stat";
     private static final String TASKS = "/proc/self/task";
     private static final String PRESSURE = "/proc/pressure/cpu";
@@ -32,52 +32,55 @@ record KernelSnapshot(
     private static final String SNMP6 = "/proc/net/snmp6";
     private static final String SOFTNET = "/proc/net/softnet_stat";
     private static final String LOAD = "/proc/loadavg";
-    private static final String SWITCHES = "nonvoluntary_ctxt_switches";
-    private static final int STEAL = 8;
-    private static final int DROPPED = 1;
+    private static final String INVOLUNTARY_SWITCHES_FIELD = "nonvoluntary_ctxt_switches";
+    private static final int STEAL_COLUMN = 8;
+    private static final int DROPPED_COLUMN = 1;
     private static final int HEX = 16;
-    /** Of the counters in /proc/stat: USER_HZ, which is 100 on every architecture that Java runs on. */
+    /** The tick length in /proc/stat. USER_HZ is 100 on every architecture that Java runs on. */
     private static final double TICK_MS = 10;
 
     private static final double US_PER_MS = 1_000;
 
     static KernelSnapshot read(final HostFiles files) {
         return new KernelSnapshot(
-                steal(files.text(STAT)),
-                involuntary(files),
-                pressure(files.text(PRESSURE)),
-                datagramDrops(files),
-                backlogDrops(files.text(SOFTNET)),
-                load(files.text(LOAD)));
+                parseStealTicks(files.text(STAT)),
+                readInvoluntarySwitches(files),
+                parsePressureUs(files.text(PRESSURE)),
+                readDatagramDrops(files),
+                parseBacklogDrops(files.text(SOFTNET)),
+                parseLoadAverage(files.text(LOAD)));
     }
 
-    /** The differences; a counter that is missing at either edge is unavailable, and one that ran backwards is too. */
-    Map<NoiseFigure, NoiseValue> since(final KernelSnapshot earlier) {
-        final Map<NoiseFigure, NoiseValue> values = new EnumMap<>(NoiseFigure.class);
+    /**
+     * Returns the deltas since an earlier snapshot. A counter that is missing in either, or that decreased, is
+     * unavailable.
+     */
+    Map<NoiseMetric, NoiseValue> since(final KernelSnapshot earlier) {
+        final Map<NoiseMetric, NoiseValue> values = new EnumMap<>(NoiseMetric.class);
         values.put(
-                NoiseFigure.STEAL,
-                steal.isEmpty() || earlier.steal.isEmpty()
-                        ? NoiseValue.unavailable(STAT + " tells no steal time")
-                        : NoiseValue.of(steal.entrySet().stream()
-                                        .mapToLong(increaseSince(earlier.steal))
+                NoiseMetric.STEAL,
+                stealTicks.isEmpty() || earlier.stealTicks.isEmpty()
+                        ? NoiseValue.unavailable(STAT + " reports no steal time")
+                        : NoiseValue.of(stealTicks.entrySet().stream()
+                                        .mapToLong(increaseSince(earlier.stealTicks))
                                         .max()
                                         .orElse(0)
                                 * TICK_MS));
         values.put(
-                NoiseFigure.INVOLUNTARY,
-                involuntary.isEmpty() || earlier.involuntary.isEmpty()
-                        ? NoiseValue.unavailable(TASKS + " tells no " + SWITCHES)
-                        : NoiseValue.of(involuntary.entrySet().stream()
-                                .mapToLong(increaseSince(earlier.involuntary))
+                NoiseMetric.INVOLUNTARY,
+                involuntarySwitches.isEmpty() || earlier.involuntarySwitches.isEmpty()
+                        ? NoiseValue.unavailable(TASKS + " reports no " + INVOLUNTARY_SWITCHES_FIELD)
+                        : NoiseValue.of(involuntarySwitches.entrySet().stream()
+                                .mapToLong(increaseSince(earlier.involuntarySwitches))
                                 .sum()));
-        values.put(NoiseFigure.PRESSURE, difference(pressureUs, earlier.pressureUs, US_PER_MS));
-        values.put(NoiseFigure.DATAGRAM_DROPS, difference(datagramDrops, earlier.datagramDrops, 1));
-        values.put(NoiseFigure.BACKLOG_DROPS, difference(backlogDrops, earlier.backlogDrops, 1));
-        values.put(NoiseFigure.LOAD, NoiseValue.parse(load));
+        values.put(NoiseMetric.PRESSURE, difference(pressureUs, earlier.pressureUs, US_PER_MS));
+        values.put(NoiseMetric.DATAGRAM_DROPS, difference(datagramDrops, earlier.datagramDrops, 1));
+        values.put(NoiseMetric.BACKLOG_DROPS, difference(backlogDrops, earlier.backlogDrops, 1));
+        values.put(NoiseMetric.LOAD, NoiseValue.parse(loadAverage));
         return values;
     }
 
-    /** Clamped at zero: a thread's number may go to another thread. What is new starts at zero. */
+    /** Returns the increase per key, clamped at zero because thread IDs are reused. New keys start at zero. */
     private static ToLongFunction<Map.Entry<String, Long>> increaseSince(final Map<String, Long> earlier) {
         return entry -> Math.max(0, entry.getValue() - earlier.getOrDefault(entry.getKey(), 0L));
     }
@@ -92,34 +95,34 @@ record KernelSnapshot(
                 : NoiseValue.of(difference / unit);
     }
 
-    private static Map<String, Long> steal(final String stat) {
+    private static Map<String, Long> parseStealTicks(final String stat) {
         final Map<String, Long> ticks = new HashMap<>();
         stat.lines().filter(line -> line.matches("cpu\\d+ .*")).forEach(line -> {
             final String[] fields = line.split("\\s+", -1);
-            if (fields.length > STEAL) {
-                addNumber(ticks, fields[0], fields[STEAL]);
+            if (fields.length > STEAL_COLUMN) {
+                addNumber(ticks, fields[0], fields[STEAL_COLUMN]);
             }
         });
         return ticks;
     }
 
-    private static Map<String, Long> involuntary(final HostFiles files) {
+    private static Map<String, Long> readInvoluntarySwitches(final HostFiles files) {
         final Map<String, Long> switches = new HashMap<>();
         for (final String task : files.names(TASKS)) {
-            // A thread that ends meanwhile has no number any more, and its last switches are lost.
-            addNumber(switches, task, files.field(TASKS + '/' + task + "/status", SWITCHES));
+            // A thread that exits meanwhile has no status file, so its last switches are lost.
+            addNumber(switches, task, files.field(TASKS + '/' + task + "/status", INVOLUNTARY_SWITCHES_FIELD));
         }
         return switches;
     }
 
-    private static void addNumber(final Map<String, Long> to, final String name, final String text) {
-        final long number = number(text);
+    private static void addNumber(final Map<String, Long> counters, final String name, final String text) {
+        final long number = parseCounter(text);
         if (number >= 0) {
-            to.put(name, number);
+            counters.put(name, number);
         }
     }
 
-    private static String pressure(final String text) {
+    private static String parsePressureUs(final String text) {
         if (!HostFiles.isKnown(text)) {
             return text;
         }
@@ -128,11 +131,11 @@ record KernelSnapshot(
                 .findFirst()
                 .orElse("");
         final String total = some.substring(some.lastIndexOf('=') + 1).strip();
-        return number(total) >= 0 ? total : HostFiles.UNAVAILABLE + PRESSURE + " has no total of 'some'";
+        return parseCounter(total) >= 0 ? total : HostFiles.UNAVAILABLE + PRESSURE + " has no total of 'some'";
     }
 
-    /** IPv6 has a file of its own, which a host may lack. */
-    private static String datagramDrops(final HostFiles files) {
+    /** Sums the IPv4 and IPv6 drops. The IPv6 file may be missing. */
+    private static String readDatagramDrops(final HostFiles files) {
         final String text = files.text(SNMP);
         if (!HostFiles.isKnown(text)) {
             return text;
@@ -148,32 +151,32 @@ record KernelSnapshot(
         return text.lines()
                 .map(line -> line.split("\\s+", -1))
                 .filter(fields -> fields.length == 2 && fields[0].equals("Udp6RcvbufErrors"))
-                .mapToLong(fields -> Math.max(0, number(fields[1])))
+                .mapToLong(fields -> Math.max(0, parseCounter(fields[1])))
                 .sum();
     }
 
-    /** A line for each processor, in hexadecimal: processed, dropped, ... */
-    private static String backlogDrops(final String text) {
+    /** Sums the drops. The file has one hexadecimal line per CPU: processed, dropped, ... */
+    private static String parseBacklogDrops(final String text) {
         if (!HostFiles.isKnown(text)) {
             return text;
         }
         try {
             return Long.toString(text.lines()
                     .map(line -> line.strip().split("\\s+", -1))
-                    .filter(fields -> fields.length > DROPPED)
-                    .mapToLong(fields -> Long.parseLong(fields[DROPPED], HEX))
+                    .filter(fields -> fields.length > DROPPED_COLUMN)
+                    .mapToLong(fields -> Long.parseLong(fields[DROPPED_COLUMN], HEX))
                     .sum());
         } catch (final NumberFormatException e) {
-            return HostFiles.UNAVAILABLE + SOFTNET + " has another form";
+            return HostFiles.UNAVAILABLE + SOFTNET + " has an unexpected format";
         }
     }
 
-    private static String load(final String text) {
+    private static String parseLoadAverage(final String text) {
         return HostFiles.isKnown(text) ? text.split("\\s+", 2)[0] : text;
     }
 
-    /** A number that does not run backwards, or -1. */
-    private static long number(final String text) {
+    /** Parses a counter value, or returns -1. */
+    private static long parseCounter(final String text) {
         try {
             return Long.parseLong(text.strip());
         } catch (final NumberFormatException e) {

@@ -1,7 +1,5 @@
 package io.fizeau.bench.common.noise;
 
-import io.fizeau.bench.common.noise.NoiseFigure.NoiseValue;
-import io.fizeau.bench.common.noise.NoiseFigure.Scope;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.core.host.HostFiles;
@@ -10,10 +8,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -23,86 +19,79 @@ import org.HdrHistogram.SingleWriterRecorder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what disturbed this process and this host between two edges. All reading is done at the edges; in between there is only
- * the thread of the {@link HiccupMeter}. What the platform does not tell is unavailable, with the reason; nothing here throws.
+ * Measures the noise in this process and on this host between {@link #begin()} and {@link #end()}. Counters are read
+ * only at these two points; in between, only the {@link HiccupMeter} thread runs. Metrics that the platform does not
+ * provide are reported as unavailable, and no method throws.
  *
- * <p>Hiccups are of the time from {@link #startTiming()} to {@link #stopTiming()}, which allocate nothing and so can stand
- * close to what is timed; of the whole time between the edges if these are not called. Thread-safe.
+ * <p>Hiccups cover the interval from {@link #startTiming()} to {@link #stopTiming()}, which are cheap enough to call
+ * next to the timed code, or the whole interval if these are not called. Thread-safe.
  */
 public final class NoiseMeter implements AutoCloseable {
     private final HostFiles files;
-    private final HiccupMeter hiccups = new HiccupMeter();
-    private @Nullable KernelSnapshot kernel;
-    private @Nullable JvmSnapshot jvm;
-    private @Nullable Map<NoiseFigure, NoiseValue> timed;
+    private final HiccupMeter hiccupMeter = new HiccupMeter();
+    private @Nullable KernelSnapshot kernelSnapshot;
+    private @Nullable JvmSnapshot jvmSnapshot;
+    private @Nullable Map<NoiseMetric, NoiseValue> timedHiccups;
     private long beginNs;
 
-    /**
-     * Starts the meter's thread, which runs where the calling one may: that should not be pinned.
-     *
-     * @param files the host's.
-     */
+    /** Starts the hiccup meter's thread. It inherits the caller's CPU affinity, so the caller should not be pinned. */
     public NoiseMeter(final HostFiles files) {
         this.files = files;
         // In a sliced process, every wait for the next slice would count as a hiccup.
         if (SliceSettings.ofThisProcess().isEmpty()) {
-            hiccups.start();
+            hiccupMeter.start();
         }
     }
 
-    /** The first edge. Takes some milliseconds. */
+    /** Takes the initial snapshot, which takes a few milliseconds. */
     public synchronized void begin() {
         if (StallDetector.isAnyOpen()) {
-            // The loops know better, and a thread that wakes beside them would be in their tail.
-            hiccups.close();
+            // The stall detectors are more precise, and the meter's wake-ups would add to tail latency.
+            hiccupMeter.close();
         }
-        kernel = KernelSnapshot.read(files);
-        jvm = JvmSnapshot.read(files);
-        timed = null;
-        hiccups.reset();
+        kernelSnapshot = KernelSnapshot.read(files);
+        jvmSnapshot = JvmSnapshot.read(files);
+        timedHiccups = null;
+        hiccupMeter.reset();
         beginNs = System.nanoTime();
     }
 
-    /** What is timed begins: hiccups count from here. */
+    /** Starts recording hiccups. */
     public synchronized void startTiming() {
-        hiccups.reset();
+        hiccupMeter.reset();
     }
 
-    /** What is timed has ended: hiccups no longer count. */
+    /** Stops recording hiccups. */
     public synchronized void stopTiming() {
-        timed = hiccups.take(System.nanoTime());
+        timedHiccups = hiccupMeter.sampleInterval(System.nanoTime());
     }
 
-    /**
-     * The second edge. Takes some milliseconds.
-     *
-     * @return what happened since {@link #begin()}.
-     */
+    /** Takes the final snapshot, which takes a few milliseconds, and returns the noise since {@link #begin()}. */
     public synchronized NoiseReport end() {
         final long endNs = System.nanoTime();
-        final Map<NoiseFigure, NoiseValue> values = new EnumMap<>(NoiseFigure.class);
-        values.putAll(timed == null ? hiccups.take(endNs) : timed);
-        if (kernel != null) {
-            values.putAll(KernelSnapshot.read(files).since(kernel));
+        final Map<NoiseMetric, NoiseValue> values = new EnumMap<>(NoiseMetric.class);
+        values.putAll(timedHiccups == null ? hiccupMeter.sampleInterval(endNs) : timedHiccups);
+        if (kernelSnapshot != null) {
+            values.putAll(KernelSnapshot.read(files).since(kernelSnapshot));
         }
-        if (jvm != null) {
-            values.putAll(JvmSnapshot.read(files).since(jvm));
+        if (jvmSnapshot != null) {
+            values.putAll(JvmSnapshot.read(files).since(jvmSnapshot));
         }
         return new NoiseReport(endNs - beginNs, values);
     }
 
-    /** Ends the meter's thread. Idempotent. */
+    /** Stops the hiccup meter's thread. Idempotent. */
     @Override
     public void close() {
-        hiccups.close();
+        hiccupMeter.close();
     }
 
     /**
-     * What this JVM had counted at one moment. Immutable.
+     * A snapshot of this JVM's counters. Immutable.
      *
-     * @param gcCount collections so far; negative if the collector does not count.
-     * @param gcMs time in them, in milliseconds; negative if the collector does not count.
-     * @param safepoint time at safepoints, in milliseconds.
+     * @param gcCount the number of collections, or negative if unavailable.
+     * @param gcMs the total collection time, or negative if unavailable.
+     * @param safepoint the total safepoint time in milliseconds.
      */
     record JvmSnapshot(long gcCount, long gcMs, NoiseValue safepoint) {
         private static final String SAFEPOINT_TICKS = "sun.rt.safepointTime";
@@ -120,69 +109,69 @@ public final class NoiseMeter implements AutoCloseable {
             return new JvmSnapshot(
                     beans.isEmpty() ? -1 : count,
                     beans.isEmpty() ? -1 : ms,
-                    safepoint(PerformanceCounters.read(
+                    safepoint(HotSpotPerfCounters.read(
                             files, ProcessHandle.current().pid())));
         }
 
-        Map<NoiseFigure, NoiseValue> since(final JvmSnapshot earlier) {
-            final Map<NoiseFigure, NoiseValue> values = new EnumMap<>(NoiseFigure.class);
-            values.put(NoiseFigure.GC_COUNT, difference(gcCount, earlier.gcCount));
-            values.put(NoiseFigure.GC_TIME, difference(gcMs, earlier.gcMs));
+        Map<NoiseMetric, NoiseValue> since(final JvmSnapshot earlier) {
+            final Map<NoiseMetric, NoiseValue> values = new EnumMap<>(NoiseMetric.class);
+            values.put(NoiseMetric.GC_COUNT, difference(gcCount, earlier.gcCount));
+            values.put(NoiseMetric.GC_TIME, difference(gcMs, earlier.gcMs));
             values.put(
-                    NoiseFigure.SAFEPOINT_TIME,
+                    NoiseMetric.SAFEPOINT_TIME,
                     safepoint.isKnown() && earlier.safepoint.isKnown()
                             ? NoiseValue.of(Math.max(0, safepoint.value() - earlier.safepoint.value()))
                             : safepoint);
             return values;
         }
 
-        /** From the counters of a JVM; ticks become time by the clock they were taken from. */
+        /** Returns the safepoint time in milliseconds from a JVM's performance counters. */
         static NoiseValue safepoint(final Map<String, Long> counters) {
             final long ticksPerSecond = counters.getOrDefault(TICKS_PER_SECOND, 0L);
             final Long ticks = counters.get(SAFEPOINT_TICKS);
             return ticks == null || ticksPerSecond <= 0
-                    ? NoiseValue.unavailable("this JVM shows no counter " + SAFEPOINT_TICKS
-                            + ": another JVM than HotSpot, or -XX:-UsePerfData, or -XX:+PerfDisableSharedMem")
+                    ? NoiseValue.unavailable("this JVM has no counter " + SAFEPOINT_TICKS
+                            + ": it is not HotSpot, or runs with -XX:-UsePerfData or -XX:+PerfDisableSharedMem")
                     : NoiseValue.of(ticks * MS_PER_SECOND / ticksPerSecond);
         }
 
         private static NoiseValue difference(final long now, final long before) {
             return now < 0 || before < 0
-                    ? NoiseValue.unavailable("this JVM's collector does not count")
+                    ? NoiseValue.unavailable("this JVM's collector reports no statistics")
                     : NoiseValue.of(now - before);
         }
     }
 
     /**
-     * The counters that HotSpot keeps in a file of shared memory, {@code /tmp/hsperfdata_<user>/<process>}, which jstat and {@code
-     * jcmd PerfCounter.print} read too. They are not among the commands that a JVM gives itself. Stateless.
+     * Reads HotSpot's performance counters from {@code /tmp/hsperfdata_<user>/<pid>}, as jstat does. They are not
+     * available through the JVM's in-process diagnostic commands. Stateless.
      *
-     * @implNote The layout is that of {@code perfMemory.hpp} in HotSpot's sources, version 2.0, the same since JDK 5.
+     * @implNote The layout is version 2.0 of HotSpot's {@code perfMemory.hpp}, unchanged since JDK 5.
      */
-    static final class PerformanceCounters {
+    static final class HotSpotPerfCounters {
         private static final String DIRECTORY = "/tmp";
         private static final String PREFIX = "hsperfdata_";
         private static final int MAGIC = 0xcafec0c0;
-        private static final int BYTE_ORDER_AT = 4;
-        private static final int MAJOR_AT = 5;
-        private static final int ENTRY_OFFSET_AT = 24;
-        private static final int ENTRIES_AT = 28;
+        private static final int BYTE_ORDER_OFFSET = 4;
+        private static final int MAJOR_VERSION_OFFSET = 5;
+        private static final int FIRST_ENTRY_FIELD_OFFSET = 24;
+        private static final int ENTRY_COUNT_OFFSET = 28;
         private static final int HEADER_BYTES = 32;
-        private static final int MAJOR = 2;
-        private static final int NAME_OFFSET_AT = 4;
-        private static final int VECTOR_LENGTH_AT = 8;
-        private static final int TYPE_AT = 12;
-        private static final int DATA_OFFSET_AT = 16;
+        private static final int MAJOR_VERSION = 2;
+        private static final int NAME_FIELD_OFFSET = 4;
+        private static final int VECTOR_LENGTH_OFFSET = 8;
+        private static final int TYPE_OFFSET = 12;
+        private static final int DATA_FIELD_OFFSET = 16;
         private static final int ENTRY_HEADER_BYTES = 20;
-        private static final byte LONG = 'J';
+        private static final byte TYPE_LONG = 'J';
 
-        private PerformanceCounters() {}
+        private HotSpotPerfCounters() {}
 
-        /** The counters of a process that are numbers; empty where there is no such file. */
-        static Map<String, Long> read(final HostFiles files, final long process) {
+        /** Returns the numeric counters of a process, or an empty map if it has no file. */
+        static Map<String, Long> read(final HostFiles files, final long pid) {
             for (final String name : files.names(DIRECTORY)) {
                 if (name.startsWith(PREFIX)) {
-                    final byte[] bytes = files.bytes(DIRECTORY + '/' + name + '/' + process);
+                    final byte[] bytes = files.bytes(DIRECTORY + '/' + name + '/' + pid);
                     if (bytes.length > 0) {
                         return parse(ByteBuffer.wrap(bytes));
                     }
@@ -191,21 +180,23 @@ public final class NoiseMeter implements AutoCloseable {
             return Map.of();
         }
 
-        /** Empty for anything that is not of this form. */
+        /** Parses a counter file. Returns an empty map if the format is not recognised. */
         static Map<String, Long> parse(final ByteBuffer file) {
             final Map<String, Long> counters = new HashMap<>();
             file.order(ByteOrder.BIG_ENDIAN);
-            if (file.limit() < HEADER_BYTES || file.getInt(0) != MAGIC || file.get(MAJOR_AT) != MAJOR) {
+            if (file.limit() < HEADER_BYTES
+                    || file.getInt(0) != MAGIC
+                    || file.get(MAJOR_VERSION_OFFSET) != MAJOR_VERSION) {
                 return counters;
             }
-            file.order(file.get(BYTE_ORDER_AT) == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
-            int entry = file.getInt(ENTRY_OFFSET_AT);
-            for (int left = file.getInt(ENTRIES_AT);
-                    left > 0 && entry >= HEADER_BYTES && entry <= file.limit() - ENTRY_HEADER_BYTES;
-                    left--) {
+            file.order(file.get(BYTE_ORDER_OFFSET) == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
+            int entry = file.getInt(FIRST_ENTRY_FIELD_OFFSET);
+            for (int remaining = file.getInt(ENTRY_COUNT_OFFSET);
+                    remaining > 0 && entry >= HEADER_BYTES && entry <= file.limit() - ENTRY_HEADER_BYTES;
+                    remaining--) {
                 final int length = file.getInt(entry);
-                final int data = entry + file.getInt(entry + DATA_OFFSET_AT);
-                final int name = entry + file.getInt(entry + NAME_OFFSET_AT);
+                final int data = entry + file.getInt(entry + DATA_FIELD_OFFSET);
+                final int name = entry + file.getInt(entry + NAME_FIELD_OFFSET);
                 if (length <= 0
                         || data < entry
                         || data > file.limit() - Long.BYTES
@@ -213,15 +204,15 @@ public final class NoiseMeter implements AutoCloseable {
                         || name > file.limit()) {
                     return counters;
                 }
-                if (file.get(entry + TYPE_AT) == LONG && file.getInt(entry + VECTOR_LENGTH_AT) == 0) {
-                    counters.put(text(file, name), file.getLong(data));
+                if (file.get(entry + TYPE_OFFSET) == TYPE_LONG && file.getInt(entry + VECTOR_LENGTH_OFFSET) == 0) {
+                    counters.put(readCString(file, name), file.getLong(data));
                 }
                 entry += length;
             }
             return counters;
         }
 
-        private static String text(final ByteBuffer file, final int start) {
+        private static String readCString(final ByteBuffer file, final int start) {
             int end = start;
             while (end < file.limit() && file.get(end) != 0) {
                 end++;
@@ -233,160 +224,96 @@ public final class NoiseMeter implements AutoCloseable {
     }
 
     /**
-     * A thread that asks to sleep for ten milliseconds, again and again, and notes how much too late it wakes: whatever holds it up, a
-     * pause of the JVM, another process, a hypervisor, may hold up a measuring thread too. It sleeps between, so that it costs some
-     * microseconds of a processor each time, and allocates nothing. Thread-safe.
+     * A thread that repeatedly sleeps for 10 ms and records its wake-up delay. Whatever delays it, such as a JVM pause,
+     * another process or the hypervisor, may also delay a measuring thread. Each wake-up costs a few microseconds of
+     * CPU time and does not allocate. Thread-safe.
      *
-     * @implNote The idea is Gil Tene's jHiccup.
+     * @implNote Based on Gil Tene's jHiccup.
      */
     static final class HiccupMeter implements AutoCloseable {
-        /** Often enough to meet each stall of 10 ms. Waking each millisecond beside a spinning thread, it was in the p99 of a closed loop itself. */
+        /**
+         * Short enough to catch every 10 ms stall. With a 1 ms period, the meter itself showed up in a closed loop's
+         * p99.
+         */
         private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-        private static final long COUNTED_NS = TimeUnit.MILLISECONDS.toNanos(1);
-        private static final long LOWEST_NS = 1_000;
-        private static final long HIGHEST_NS = TimeUnit.MINUTES.toNanos(10);
-        private static final int DIGITS = 2;
+        private static final long COUNT_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(1);
+        private static final long LOWEST_DISCERNIBLE_NS = 1_000;
+        private static final long HIGHEST_TRACKABLE_NS = TimeUnit.MINUTES.toNanos(10);
+        private static final int SIGNIFICANT_DIGITS = 2;
         private static final double P99 = 99;
         private static final double NS_PER_MS = 1e6;
 
-        private final SingleWriterRecorder recorder = new SingleWriterRecorder(LOWEST_NS, HIGHEST_NS, DIGITS);
-        private final Thread thread = new Thread(this::sleepAndNote, "fizeau-hiccup-meter");
+        private final SingleWriterRecorder recorder =
+                new SingleWriterRecorder(LOWEST_DISCERNIBLE_NS, HIGHEST_TRACKABLE_NS, SIGNIFICANT_DIGITS);
+        private final Thread thread = new Thread(this::runSleepLoop, "fizeau-hiccup-meter");
         private Histogram interval = recorder.getIntervalHistogram();
-        /** When the thread woke last: written by it. */
+        /** Written by the meter's thread. */
         private volatile long lastWakeNs = System.nanoTime();
 
-        private volatile boolean isOn;
+        private volatile boolean isRunning;
 
-        /** Starts the thread. It runs where the calling thread may run, which should therefore not be pinned. */
+        /** Starts the thread. It inherits the caller's CPU affinity, so the caller should not be pinned. */
         void start() {
-            isOn = true;
+            isRunning = true;
             lastWakeNs = System.nanoTime();
             thread.setDaemon(true);
             thread.start();
         }
 
-        /** Forgets what was noted so far. */
+        /** Discards the recorded hiccups. */
         synchronized void reset() {
             recorder.reset();
         }
 
         /**
-         * What was noted since the last call or reset. A sleep that should be over by now and is not counts as well: a meter that
-         * never gets to run must not report silence.
+         * Returns the hiccups since the last call or reset. An overdue wake-up also counts, so that a starved meter
+         * does not report a quiet host.
          */
-        synchronized Map<NoiseFigure, NoiseValue> take(final long nowNs) {
+        synchronized Map<NoiseMetric, NoiseValue> sampleInterval(final long nowNs) {
             interval = recorder.getIntervalHistogram(interval);
-            final long pendingNs = isOn ? Math.max(0, nowNs - lastWakeNs - PERIOD_NS) : 0;
-            if (pendingNs > Math.max(COUNTED_NS, interval.getMaxValue())) {
-                interval.recordValue(Math.min(pendingNs, HIGHEST_NS));
+            final long pendingNs = isRunning ? Math.max(0, nowNs - lastWakeNs - PERIOD_NS) : 0;
+            if (pendingNs > Math.max(COUNT_THRESHOLD_NS, interval.getMaxValue())) {
+                interval.recordValue(Math.min(pendingNs, HIGHEST_TRACKABLE_NS));
             }
             if (interval.getTotalCount() == 0) {
                 final NoiseValue none = NoiseValue.unavailable(
-                        isOn
-                                ? "the time was too short for a single sleep of 10 ms"
+                        isRunning
+                                ? "the interval was shorter than one 10 ms sleep"
                                 : "the process detects its stalls itself, or is time-sliced");
-                return hiccups(none, none, none);
+                return toMetrics(none, none, none);
             }
-            return hiccups(
+            return toMetrics(
                     NoiseValue.of(interval.getMaxValue() / NS_PER_MS),
                     NoiseValue.of(interval.getValueAtPercentile(P99) / NS_PER_MS),
-                    NoiseValue.of(interval.getCountBetweenValues(COUNTED_NS, HIGHEST_NS)));
+                    NoiseValue.of(interval.getCountBetweenValues(COUNT_THRESHOLD_NS, HIGHEST_TRACKABLE_NS)));
         }
 
-        private static Map<NoiseFigure, NoiseValue> hiccups(
+        private static Map<NoiseMetric, NoiseValue> toMetrics(
                 final NoiseValue max, final NoiseValue p99, final NoiseValue count) {
-            return Map.of(NoiseFigure.HICCUP_MAX, max, NoiseFigure.HICCUP_P99, p99, NoiseFigure.HICCUP_COUNT, count);
+            return Map.of(NoiseMetric.HICCUP_MAX, max, NoiseMetric.HICCUP_P99, p99, NoiseMetric.HICCUP_COUNT, count);
         }
 
-        /** Notes one sleep; called by one thread. */
+        /** Records one sleep. Single writer. */
         void onWake(final long startNs, final long nowNs) {
-            recorder.recordValue(Math.min(HIGHEST_NS, Math.max(0, nowNs - startNs - PERIOD_NS)));
+            recorder.recordValue(Math.min(HIGHEST_TRACKABLE_NS, Math.max(0, nowNs - startNs - PERIOD_NS)));
             lastWakeNs = nowNs;
         }
 
         @Override
         public void close() {
-            isOn = false;
+            isRunning = false;
             LockSupport.unpark(thread);
         }
 
-        private void sleepAndNote() {
+        private void runSleepLoop() {
             long startNs = System.nanoTime();
-            while (isOn) {
+            while (isRunning) {
                 LockSupport.parkNanos(PERIOD_NS);
                 final long nowNs = System.nanoTime();
                 onWake(startNs, nowNs);
                 startNs = nowNs;
             }
-        }
-    }
-
-    /**
-     * What happened between two edges. Noise never changes a number that was measured meanwhile; it can only mark it. Immutable.
-     *
-     * @param durationNs how far the edges are apart, in nanoseconds; the share of a time figure is of this.
-     * @param values each figure, known or not.
-     */
-    public record NoiseReport(long durationNs, Map<NoiseFigure, NoiseValue> values) {
-        private static final String DURATION = "durationNs";
-
-        /** Copies the map, and says of what is missing that it is. */
-        public NoiseReport {
-            final Map<NoiseFigure, NoiseValue> all = new EnumMap<>(NoiseFigure.class);
-            for (final NoiseFigure figure : NoiseFigure.values()) {
-                all.put(figure, values.getOrDefault(figure, NoiseValue.unavailable("not read")));
-            }
-            values = Collections.unmodifiableMap(all);
-        }
-
-        /**
-         * One figure.
-         *
-         * @return its value, or why there is none.
-         */
-        public NoiseValue value(final NoiseFigure figure) {
-            return values.getOrDefault(figure, NoiseValue.unavailable("not read"));
-        }
-
-        /**
-         * The figures of a process, or those of the host.
-         *
-         * @return figure to value, in a fixed order.
-         */
-        public Map<NoiseFigure, NoiseValue> of(final Scope scope) {
-            final Map<NoiseFigure, NoiseValue> some = new EnumMap<>(NoiseFigure.class);
-            values.forEach((figure, value) -> {
-                if (figure.scope() == scope) {
-                    some.put(figure, value);
-                }
-            });
-            return some;
-        }
-
-        /**
-         * All of it as names and texts, for the way from one process to another.
-         *
-         * @return what {@link #parse(Map)} reads.
-         */
-        public Map<String, String> texts() {
-            final Map<String, String> texts = new LinkedHashMap<>();
-            texts.put(DURATION, Long.toString(durationNs));
-            values.forEach((figure, value) -> texts.put(figure.label(), value.text()));
-            return texts;
-        }
-
-        /**
-         * From names and texts. Names that are not known are passed over.
-         *
-         * @param texts what {@link #texts()} gave.
-         * @throws NumberFormatException if the duration is no number.
-         */
-        public static NoiseReport parse(final Map<String, String> texts) {
-            final Map<NoiseFigure, NoiseValue> values = new EnumMap<>(NoiseFigure.class);
-            texts.forEach((label, text) ->
-                    NoiseFigure.of(label).ifPresent(figure -> values.put(figure, NoiseValue.parse(text))));
-            return new NoiseReport(Long.parseLong(texts.getOrDefault(DURATION, "0")), values);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** What disturbs a measurement: what the machine and the JVM did while it ran, read at its edges. */
+/** Measurement of system noise: host and JVM activity during a benchmark iteration. */
 @NullMarked
 package io.fizeau.bench.common.noise;
 

@@ -8,8 +8,8 @@ import io.fizeau.core.host.HostFiles;
 import java.util.stream.IntStream;
 
 /**
- * Pins the calling thread. A thread started by a pinned one, and a process too, inherits its pinning; the JVM's own threads
- * do not, because others start them. Thread-safe; never throws: where something cannot be had, the reason is returned.
+ * Sets the CPU affinity of the calling thread. Threads and processes that it starts inherit the affinity; the JVM's
+ * internal threads do not. Thread-safe. Failures are returned as messages, not thrown.
  */
 public final class CpuAffinity {
     private static final int MASK_BITS = 1024;
@@ -17,10 +17,8 @@ public final class CpuAffinity {
     private CpuAffinity() {}
 
     /**
-     * The processors that this process may use. Pinning a thread does not change it, because the kernel tells it of the thread
-     * that started the JVM, which does no work.
-     *
-     * @return the set; where the system does not tell, as many as Java counts.
+     * Returns the CPUs that this process may use, or as many as the JVM reports if that is unknown. Pinning does not
+     * affect the result, which is the affinity of the idle launcher thread.
      */
     public static CpuSet allowed() {
         final String allowed = HostFiles.ofThisHost().field("/proc/self/status", "Cpus_allowed_list");
@@ -29,17 +27,16 @@ public final class CpuAffinity {
                 return CpuSet.parse(allowed);
             }
         } catch (final IllegalArgumentException e) {
-            // A system that tells it otherwise.
-            return counted();
+            // Unexpected format.
+            return availableProcessors();
         }
-        return counted();
+        return availableProcessors();
     }
 
     /**
-     * Lets the calling thread run on these processors only.
+     * Restricts the calling thread to the given CPUs, at least one.
      *
-     * @param cpus at least one.
-     * @return an empty string if it does from now on, else why not.
+     * @return an empty string on success, otherwise the error message.
      */
     public static String set(final CpuSet cpus) {
         if (!Platform.isLinux()) {
@@ -48,35 +45,35 @@ public final class CpuAffinity {
         final long[] mask = new long[MASK_BITS / Long.SIZE];
         for (final int cpu : cpus.toArray()) {
             if (cpu < 0 || cpu >= MASK_BITS) {
-                return "processor " + cpu + " is beyond " + (MASK_BITS - 1);
+                return "CPU " + cpu + " exceeds the max of " + (MASK_BITS - 1);
             }
             mask[cpu / Long.SIZE] |= 1L << (cpu % Long.SIZE);
         }
         try {
-            SchedulerCalls.sched_setaffinity(0, new NativeLong((long) mask.length * Long.BYTES), mask);
+            AffinityCalls.sched_setaffinity(0, new NativeLong((long) mask.length * Long.BYTES), mask);
             return "";
         } catch (final LastErrorException e) {
             return "sched_setaffinity(" + cpus + ") failed with error " + e.getErrorCode();
         } catch (final LinkageError e) {
-            return "native calls do not work here: "
+            return "native calls are unavailable: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         }
     }
 
-    private static CpuSet counted() {
+    private static CpuSet availableProcessors() {
         return CpuSet.of(
                 IntStream.range(0, Runtime.getRuntime().availableProcessors()).toArray());
     }
 
-    /** The one native call that pinning needs, sched_setaffinity(2). Loading the class fails where there is no such call. */
-    private static final class SchedulerCalls {
+    /** JNA binding for sched_setaffinity(2). Class initialization fails if it is unavailable. */
+    private static final class AffinityCalls {
         static {
             Native.register("c");
         }
 
-        private SchedulerCalls() {}
+        private AffinityCalls() {}
 
-        /** With thread 0, the calling one. */
-        static native int sched_setaffinity(int thread, NativeLong maskBytes, long[] mask) throws LastErrorException;
+        /** Sets the affinity mask. Thread ID 0 means the calling thread. */
+        static native int sched_setaffinity(int threadId, NativeLong maskBytes, long[] mask) throws LastErrorException;
     }
 }

@@ -16,81 +16,75 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * On which processors the measuring thread and the serving thread run.
+ * The CPUs of the client's measuring thread and the server's serving thread.
  *
- * @param client the measuring thread's, or empty if it is not pinned.
- * @param server the serving thread's, or empty if it is not pinned.
+ * @param client the client's CPU, or empty if it is not pinned.
+ * @param server the server's CPU, or empty if it is not pinned.
  */
 public record CpuPlacement(OptionalInt client, OptionalInt server) {
-    /** What a user writes for a choice by the machine. */
+    /** The option value for automatic placement. */
     public static final String AUTO = "auto";
 
-    /** What a user writes for no pinning. */
+    /** The option value that disables pinning. */
     public static final String NONE = "none";
 
     /**
-     * Chooses, among the allowed processors, two of different cores; not the first one where there are enough, because it has the
-     * most interrupts. With a single processor nothing is pinned.
+     * Resolves the placement. Automatic placement picks two CPUs on different cores and avoids the first core if
+     * possible, because it handles the most interrupts. With a single core, it pins nothing.
      *
-     * @param clientCpu {@value #AUTO}, {@value #NONE} or a processor's number.
+     * @param clientCpu {@value #AUTO}, {@value #NONE} or a CPU number.
      * @param serverCpu the same for the server.
-     * @param allowed what this process may use.
-     * @throws TransportException if a number is none, or is not allowed.
+     * @param allowed the CPUs that this process may use.
+     * @throws TransportException if a value is invalid or the CPU is not allowed.
      */
     public static CpuPlacement choose(final String clientCpu, final String serverCpu, final CpuSet allowed) {
-        final List<Integer> cores = oneOfEachCore(allowed);
+        final List<Integer> cores = oneCpuPerCore(allowed);
         final int first = cores.size() > 2 ? 1 : 0;
         final OptionalInt autoClient = cores.size() > 1 ? OptionalInt.of(cores.get(first)) : OptionalInt.empty();
         final OptionalInt autoServer = cores.size() > 1 ? OptionalInt.of(cores.get(first + 1)) : OptionalInt.empty();
-        final OptionalInt givenClient = given("clientCpu", clientCpu, autoClient, allowed);
-        final OptionalInt givenServer = given("serverCpu", serverCpu, autoServer, allowed);
-        final boolean collides = givenClient.isPresent() && givenClient.equals(givenServer);
+        final OptionalInt resolvedClient = resolveCpu("clientCpu", clientCpu, autoClient, allowed);
+        final OptionalInt resolvedServer = resolveCpu("serverCpu", serverCpu, autoServer, allowed);
+        final boolean collides = resolvedClient.isPresent() && resolvedClient.equals(resolvedServer);
         if (collides && serverCpu.equals(AUTO)) {
-            return new CpuPlacement(givenClient, autoClient);
+            return new CpuPlacement(resolvedClient, autoClient);
         }
         if (collides && clientCpu.equals(AUTO)) {
-            return new CpuPlacement(autoServer, givenServer);
+            return new CpuPlacement(autoServer, resolvedServer);
         }
-        return new CpuPlacement(givenClient, givenServer);
+        return new CpuPlacement(resolvedClient, resolvedServer);
     }
 
-    /**
-     * What a choice comes to.
-     *
-     * @param cpu a processor, or empty.
-     * @return its number, or {@value #NONE}.
-     */
+    /** Returns the CPU number, or {@value #NONE} if empty. */
     public static String text(final OptionalInt cpu) {
         return cpu.isPresent() ? Integer.toString(cpu.getAsInt()) : NONE;
     }
 
     /**
-     * What became of a choice, for the notes of a fork.
+     * Describes the result of pinning, for the notes of a fork.
      *
-     * @param cpu a processor, or empty.
-     * @param trouble why the thread is not pinned to it; empty if it is.
+     * @param error the error message, or empty if pinning succeeded.
      */
-    public static String text(final OptionalInt cpu, final String trouble) {
-        return trouble.isEmpty() ? text(cpu) : HostFiles.UNAVAILABLE + trouble;
+    public static String text(final OptionalInt cpu, final String error) {
+        return error.isEmpty() ? text(cpu) : HostFiles.UNAVAILABLE + error;
     }
 
-    /** Pins the calling thread to the client's processor. {@return where it runs now, or why it is not pinned} */
+    /** Pins the calling thread to the client's CPU, and returns that CPU or the reason why pinning failed. */
     public String pinClient() {
         return text(client, client.isPresent() ? CpuAffinity.set(CpuSet.of(client.getAsInt())) : "");
     }
 
     /** Returns the CPUs for the client's driver threads, best first; none if the client is not pinned. */
-    public List<Integer> clientSpare(final CpuSet allowed) {
-        return spare(true, allowed, CpuPlacement::siblings);
+    public List<Integer> clientSpareCpus(final CpuSet allowed) {
+        return spareCpus(true, allowed, CpuPlacement::smtSiblings);
     }
 
     /** Returns the CPUs for the server's driver threads, disjoint from the client's; none if the server is not pinned. */
-    public List<Integer> serverSpare(final CpuSet allowed) {
-        return spare(false, allowed, CpuPlacement::siblings);
+    public List<Integer> serverSpareCpus(final CpuSet allowed) {
+        return spareCpus(false, allowed, CpuPlacement::smtSiblings);
     }
 
     /** Prefers unused cores, then their SMT siblings, then the siblings of client and server. CPU 0 is last in its group. */
-    List<Integer> spare(final boolean isClient, final CpuSet allowed, final IntFunction<CpuSet> coreOf) {
+    List<Integer> spareCpus(final boolean isClient, final CpuSet allowed, final IntFunction<CpuSet> coreOf) {
         if ((isClient ? client : server).isEmpty()) {
             return List.of();
         }
@@ -115,7 +109,7 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
                 .toList();
     }
 
-    private static OptionalInt given(
+    private static OptionalInt resolveCpu(
             final String name, final String text, final OptionalInt auto, final CpuSet allowed) {
         if (text.equals(AUTO)) {
             return auto;
@@ -129,29 +123,29 @@ public record CpuPlacement(OptionalInt client, OptionalInt server) {
                 return OptionalInt.of(cpu);
             }
             throw TransportException.badRequest(
-                    name + "=" + text + " is not among the processors this process may use: " + allowed);
+                    name + "=" + text + " is not among the CPUs that this process may use: " + allowed);
         } catch (final NumberFormatException e) {
-            throw TransportException.badRequest(name + "=" + text + " must be auto, none or a processor's number", e);
+            throw TransportException.badRequest(name + "=" + text + " must be auto, none or a CPU number", e);
         }
     }
 
-    private static List<Integer> oneOfEachCore(final CpuSet allowed) {
+    private static List<Integer> oneCpuPerCore(final CpuSet allowed) {
         final List<Integer> chosen = new ArrayList<>();
         final Set<CpuSet> cores = new HashSet<>();
         for (final int cpu : allowed.toArray()) {
-            if (cores.add(siblings(cpu))) {
+            if (cores.add(smtSiblings(cpu))) {
                 chosen.add(cpu);
             }
         }
         return chosen;
     }
 
-    private static CpuSet siblings(final int cpu) {
+    private static CpuSet smtSiblings(final int cpu) {
         try {
             return CpuSet.parse(
                     Files.readString(Path.of("/sys/devices/system/cpu/cpu" + cpu + "/topology/thread_siblings_list")));
         } catch (final IOException | IllegalArgumentException e) {
-            // Where the system does not tell, each processor counts as a core.
+            // Without topology information, each CPU counts as a core.
             return CpuSet.of(cpu);
         }
     }

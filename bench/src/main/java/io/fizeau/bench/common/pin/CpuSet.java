@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 
-/** Some processors of this host, in order. Immutable and thread-safe. */
+/** A sorted set of CPU numbers. Immutable and thread-safe. */
 public final class CpuSet {
     private final int[] cpus;
 
@@ -12,84 +12,56 @@ public final class CpuSet {
         this.cpus = cpus;
     }
 
-    /**
-     * Just these.
-     *
-     * @param cpus the processors' numbers.
-     */
+    /** Returns the set of the given CPUs. */
     public static CpuSet of(final int... cpus) {
         return new CpuSet(Arrays.stream(cpus).sorted().distinct().toArray());
     }
 
-    /**
-     * Where a thread runs.
-     *
-     * @param cpu its processor, if it is pinned to one.
-     * @param otherwise where it runs else.
-     */
-    public static CpuSet of(final OptionalInt cpu, final CpuSet otherwise) {
-        return cpu.isPresent() ? of(cpu.getAsInt()) : otherwise;
+    /** Returns the set of the given CPU if present, otherwise the fallback. */
+    public static CpuSet of(final OptionalInt cpu, final CpuSet fallback) {
+        return cpu.isPresent() ? of(cpu.getAsInt()) : fallback;
     }
 
     /**
-     * Reads the kernel's list form, such as {@code 0-3,8}.
+     * Parses the kernel's CPU list format, such as {@code 0-3,8}. An empty string yields an empty set.
      *
-     * @param text the list; empty for none.
-     * @throws IllegalArgumentException if it is not of that form.
+     * @throws IllegalArgumentException if the text is malformed.
      */
     public static CpuSet parse(final String text) {
-        final TreeSet<Integer> found = new TreeSet<>();
+        final TreeSet<Integer> parsed = new TreeSet<>();
         for (final String range : text.strip().split(",", -1)) {
             if (range.isBlank()) {
                 continue;
             }
-            final String[] ends = range.split("-", 2);
+            final String[] bounds = range.split("-", 2);
             try {
-                final int last = Integer.parseInt(ends[ends.length - 1].strip());
-                for (int cpu = Integer.parseInt(ends[0].strip()); cpu <= last; cpu++) {
-                    found.add(cpu);
+                final int last = Integer.parseInt(bounds[bounds.length - 1].strip());
+                for (int cpu = Integer.parseInt(bounds[0].strip()); cpu <= last; cpu++) {
+                    parsed.add(cpu);
                 }
             } catch (final NumberFormatException e) {
-                throw new IllegalArgumentException("'" + text + "' is no list of processors such as 0-3,8", e);
+                throw new IllegalArgumentException("'" + text + "' is not a CPU list such as 0-3,8", e);
             }
         }
-        return new CpuSet(found.stream().mapToInt(Integer::intValue).toArray());
+        return new CpuSet(parsed.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /**
-     * How many there are.
-     *
-     * @return a count.
-     */
+    /** Returns the number of CPUs. */
     public int size() {
         return cpus.length;
     }
 
-    /**
-     * One of them.
-     *
-     * @param index from 0 to {@link #size()} - 1.
-     * @return the processor's number.
-     */
+    /** Returns the CPU number at an index in ascending order. */
     public int get(final int index) {
         return cpus[index];
     }
 
-    /**
-     * Whether a processor is among them.
-     *
-     * @param cpu its number.
-     * @return true if it is.
-     */
+    /** Returns whether the set contains a CPU. */
     public boolean contains(final int cpu) {
         return Arrays.binarySearch(cpus, cpu) >= 0;
     }
 
-    /**
-     * The numbers.
-     *
-     * @return a new array, in order.
-     */
+    /** Returns the CPU numbers in ascending order, as a new array. */
     public int[] toArray() {
         return cpus.clone();
     }
@@ -104,7 +76,7 @@ public final class CpuSet {
         return Arrays.hashCode(cpus);
     }
 
-    /** The list form, which {@link #parse(String)} reads back. */
+    /** Returns the kernel's CPU list format; see {@link #parse(String)}. */
     @Override
     public String toString() {
         final StringBuilder text = new StringBuilder();

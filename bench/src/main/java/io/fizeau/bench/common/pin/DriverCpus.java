@@ -1,6 +1,7 @@
 package io.fizeau.bench.common.pin;
 
 import io.fizeau.core.transport.ThreadRole;
+import io.fizeau.core.transport.ThreadRoleKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ public final class DriverCpus {
     private final List<Integer> exclusive;
     private final CpuSet housekeeping;
     private final CpuSet allowed;
-    private final Set<CpuSet> taken = ConcurrentHashMap.newKeySet();
+    private final Set<CpuSet> assigned = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the pool.
@@ -30,11 +31,11 @@ public final class DriverCpus {
     }
 
     CpuSet acquire(final ThreadRole role) {
-        if (role.kind() == ThreadRole.Kind.HOUSEKEEPING && !role.spins()) {
+        if (role.kind() == ThreadRoleKind.HOUSEKEEPING && !role.spins()) {
             return housekeeping;
         }
         for (final int cpu : exclusive) {
-            if (taken.add(CpuSet.of(cpu))) {
+            if (assigned.add(CpuSet.of(cpu))) {
                 return CpuSet.of(cpu);
             }
         }
@@ -42,6 +43,6 @@ public final class DriverCpus {
     }
 
     void release(final CpuSet cpus) {
-        taken.remove(cpus);
+        assigned.remove(cpus);
     }
 }

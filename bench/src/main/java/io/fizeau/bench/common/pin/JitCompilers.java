@@ -17,23 +17,23 @@ import org.agrona.CloseHelper;
  * in {@code /proc}; on other platforms they count as idle. Not thread-safe.
  */
 public final class JitCompilers implements AutoCloseable {
-    /** An end to the wait: a program that never stops compiling is measured as it is. */
-    private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** Bounds the wait, so that a program that never stops compiling is still measured. */
+    private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private static final long LOOK_EVERY_MS = 20;
-    private static final int QUIET_LOOKS = 2;
+    private static final long POLL_INTERVAL_MS = 20;
+    private static final int REQUIRED_IDLE_POLLS = 2;
     /** Compilers that use less than 5% of a CPU are idle. */
-    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(LOOK_EVERY_MS) / 20;
+    private static final long IDLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MS) / 20;
 
     private final byte[] buffer = new byte[128];
-    private final List<Path> processes;
+    private final List<Path> taskDirectories;
     private final Set<String> knownThreadIds = new HashSet<>();
 
     private final List<CompilerThread> threads = new ArrayList<>();
 
     /** Watches the JVMs with these process ids, which may repeat. */
     public JitCompilers(final List<Long> pids) {
-        this.processes = pids.stream()
+        this.taskDirectories = pids.stream()
                 .distinct()
                 .map(pid -> Path.of("/proc", Long.toString(pid), "task"))
                 .toList();
@@ -42,23 +42,23 @@ public final class JitCompilers implements AutoCloseable {
     /**
      * Waits until the compilers are idle, for at most three seconds.
      *
-     * @param betweenLooks what the thread has to do every 20 ms.
+     * @param onPoll a task to run on each poll, every 20 ms.
      */
-    public void awaitIdle(final Runnable betweenLooks) {
+    public void awaitIdle(final Runnable onPoll) {
         final long startNs = System.nanoTime();
-        long before = cpuNs();
-        int quiet = 0;
-        while (quiet < QUIET_LOOKS && System.nanoTime() - startNs < LIMIT_NS) {
+        long previousCpuNs = cpuNs();
+        int idlePolls = 0;
+        while (idlePolls < REQUIRED_IDLE_POLLS && System.nanoTime() - startNs < IDLE_TIMEOUT_NS) {
             try {
-                Thread.sleep(LOOK_EVERY_MS);
+                Thread.sleep(POLL_INTERVAL_MS);
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
                 break;
             }
-            betweenLooks.run();
-            final long now = cpuNs();
-            quiet = now - before < QUIET_NS ? quiet + 1 : 0;
-            before = now;
+            onPoll.run();
+            final long currentCpuNs = cpuNs();
+            idlePolls = currentCpuNs - previousCpuNs < IDLE_THRESHOLD_NS ? idlePolls + 1 : 0;
+            previousCpuNs = currentCpuNs;
         }
     }
 
@@ -84,7 +84,7 @@ public final class JitCompilers implements AutoCloseable {
      * delays safepoints by hundreds of milliseconds (priority inversion).
      */
     public void deprioritise() {
-        processes.forEach(this::discoverThreads);
+        taskDirectories.forEach(this::discoverThreads);
         threads.forEach(thread -> ThreadPriority.setIdle(thread.id));
     }
 
@@ -105,7 +105,7 @@ public final class JitCompilers implements AutoCloseable {
 
     /** Finds new compiler threads, and returns the total CPU time of all. Never decreases. */
     public long cpuNs() {
-        processes.forEach(this::discoverThreads);
+        taskDirectories.forEach(this::discoverThreads);
         return knownCpuNs();
     }
 

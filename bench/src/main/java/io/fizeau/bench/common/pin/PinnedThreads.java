@@ -2,6 +2,7 @@ package io.fizeau.bench.common.pin;
 
 import com.sun.management.ThreadMXBean;
 import io.fizeau.core.transport.ThreadRole;
+import io.fizeau.core.transport.ThreadRoleKind;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes daemon threads, each put on its processors as it starts, and sums up what they cost, those that have ended among them: where each
- * connection has a thread, it ends with it. Thread-safe.
+ * A factory of daemon threads that pin themselves on start. It sums their CPU time and allocation, including terminated
+ * threads, as needed for thread-per-connection transports. Thread-safe.
  */
 public final class PinnedThreads implements ThreadFactory {
     private static final LongUnaryOperator CPU_NS = bean()::getThreadCpuTime;
@@ -25,18 +26,18 @@ public final class PinnedThreads implements ThreadFactory {
     private final CpuSet cpus;
     private final DriverCpus driverCpus;
     private final Map<Thread, NodeThread> nodeThreads = new ConcurrentHashMap<>();
-    private final Set<Thread> living = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger made = new AtomicInteger();
-    private final AtomicLong endedCpuNs = new AtomicLong();
-    private final AtomicLong endedAllocatedBytes = new AtomicLong();
-    private volatile String pinTrouble = "";
-    private Thread @Nullable [] snapshot; // of the living threads, so that reading their counters does not allocate
+    private final Set<Thread> liveThreads = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger threadCounter = new AtomicInteger();
+    private final AtomicLong terminatedCpuNs = new AtomicLong();
+    private final AtomicLong terminatedAllocatedBytes = new AtomicLong();
+    private volatile String pinningError = "";
+    private Thread @Nullable [] snapshot; // of the live threads, so that reading their counters does not allocate
 
     /**
-     * A factory of threads.
+     * Creates a factory.
      *
-     * @param name a short name for them.
-     * @param cpus where they run, unless told otherwise.
+     * @param name the thread name prefix.
+     * @param cpus the default affinity.
      */
     public PinnedThreads(final String name, final CpuSet cpus) {
         this(name, cpus, new DriverCpus(List.of(), cpus));
@@ -52,101 +53,79 @@ public final class PinnedThreads implements ThreadFactory {
     @Override
     public Thread newThread(final Runnable task) {
         final ThreadRole role = ThreadRole.of(task);
-        final CpuSet affinity = role.kind() == ThreadRole.Kind.WORKER ? cpus : driverCpus.acquire(role);
+        final CpuSet affinity = role.kind() == ThreadRoleKind.WORKER ? cpus : driverCpus.acquire(role);
         final Thread thread = newThread(task, affinity);
         nodeThreads.put(thread, new NodeThread(role, affinity));
         return thread;
     }
 
-    /**
-     * A thread in a place of its own.
-     *
-     * @param task what it does.
-     * @param own where it runs.
-     * @return the thread, not started.
-     */
-    public Thread newThread(final Runnable task, final CpuSet own) {
-        final Thread thread = daemon(name + '-' + made.getAndIncrement(), () -> {
-            final String trouble = CpuAffinity.set(own);
-            if (!trouble.isEmpty()) {
-                pinTrouble = trouble;
+    /** Creates an unstarted thread with the given affinity. */
+    public Thread newThread(final Runnable task, final CpuSet affinity) {
+        final Thread thread = newDaemon(name + '-' + threadCounter.getAndIncrement(), () -> {
+            final String error = CpuAffinity.set(affinity);
+            if (!error.isEmpty()) {
+                pinningError = error;
             }
             try {
                 task.run();
             } finally {
-                onEnd();
+                onThreadExit();
             }
         });
-        living.add(thread);
+        liveThreads.add(thread);
         invalidateSnapshot();
         return thread;
     }
 
     /**
-     * A daemon thread of the harness that runs where the thread that makes it may run, and is not counted.
-     *
-     * @param name a short name for it.
-     * @param task what it does.
-     * @return the thread, not started.
+     * Creates an unstarted daemon thread for the harness. It inherits the caller's affinity and is not accounted for.
      */
-    public static Thread daemon(final String name, final Runnable task) {
+    public static Thread newDaemon(final String name, final Runnable task) {
         final Thread thread = new Thread(task, "fizeau-" + name);
         thread.setDaemon(true);
         return thread;
     }
 
-    /**
-     * Why a thread is not where it should be.
-     *
-     * @return the reason, or an empty string.
-     */
-    public String pinTrouble() {
-        return pinTrouble;
+    /** Returns why a thread could not be pinned, or an empty string. */
+    public String pinningError() {
+        return pinningError;
     }
 
-    private void onEnd() {
-        final NodeThread ended = nodeThreads.remove(Thread.currentThread());
-        if (ended != null) {
-            driverCpus.release(ended.cpus());
+    private void onThreadExit() {
+        final NodeThread terminated = nodeThreads.remove(Thread.currentThread());
+        if (terminated != null) {
+            driverCpus.release(terminated.cpus());
         }
         final ThreadMXBean bean = bean();
-        // A reading at the same moment may have the thread in neither sum or in both, for its last time.
-        living.remove(Thread.currentThread());
+        // A concurrent reader may count this thread twice or not at all.
+        liveThreads.remove(Thread.currentThread());
         invalidateSnapshot();
-        endedCpuNs.addAndGet(Math.max(0, bean.getCurrentThreadCpuTime()));
-        endedAllocatedBytes.addAndGet(
+        terminatedCpuNs.addAndGet(Math.max(0, bean.getCurrentThreadCpuTime()));
+        terminatedAllocatedBytes.addAndGet(
                 Math.max(0, bean.getThreadAllocatedBytes(Thread.currentThread().getId())));
     }
 
-    /**
-     * Processor time of all threads so far.
-     *
-     * @return nanoseconds.
-     */
+    /** Returns the total CPU time of all threads so far. */
     public long cpuNs() {
-        return sum(endedCpuNs, CPU_NS);
+        return sum(terminatedCpuNs, CPU_NS);
     }
 
-    /**
-     * What all threads have allocated so far.
-     *
-     * @return bytes.
-     */
+    /** Returns the total bytes allocated by all threads so far. */
     public long allocatedBytes() {
-        return sum(endedAllocatedBytes, ALLOCATED_BYTES);
+        return sum(terminatedAllocatedBytes, ALLOCATED_BYTES);
     }
 
-    private long sum(final AtomicLong ended, final LongUnaryOperator ofThread) {
-        long sum = ended.get();
+    private long sum(final AtomicLong terminated, final LongUnaryOperator perThreadCounter) {
+        long sum = terminated.get();
         for (final Thread thread : snapshot()) {
-            sum += Math.max(0, ofThread.applyAsLong(thread.getId()));
+            sum += Math.max(0, perThreadCounter.applyAsLong(thread.getId()));
         }
         return sum;
     }
 
     private synchronized Thread[] snapshot() {
         if (snapshot == null) {
-            snapshot = living.toArray(new Thread[0]);
+            snapshot = liveThreads.toArray(new Thread[0]);
         }
         return snapshot;
     }
@@ -163,7 +142,4 @@ public final class PinnedThreads implements ThreadFactory {
     private static ThreadMXBean bean() {
         return (ThreadMXBean) ManagementFactory.getThreadMXBean();
     }
-
-    /** A thread that a node requested, and its CPU affinity. */
-    record NodeThread(ThreadRole role, CpuSet cpus) {}
 }

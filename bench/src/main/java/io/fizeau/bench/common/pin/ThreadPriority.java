@@ -28,19 +28,19 @@ final class ThreadPriority {
     private static void setPolicy(final int threadId, final int policy) {
         try {
             if (Platform.isLinux()) {
-                SchedulerCalls.sched_setscheduler(threadId, policy, new int[] {0});
+                SchedulerPolicyCalls.sched_setscheduler(threadId, policy, new int[] {0});
             }
         } catch (final LinkageError ignored) {
             // The thread keeps its priority, and its CPU time is reported as before.
         }
     }
 
-    private static final class SchedulerCalls {
+    private static final class SchedulerPolicyCalls {
         static {
             Native.register("c");
         }
 
-        private SchedulerCalls() {}
+        private SchedulerPolicyCalls() {}
 
         static native int sched_setscheduler(int thread, int policy, int[] priority);
     }

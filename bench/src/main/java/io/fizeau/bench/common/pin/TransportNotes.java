@@ -1,9 +1,8 @@
 package io.fizeau.bench.common.pin;
 
-import io.fizeau.bench.common.pin.PinnedThreads.NodeThread;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.EffectiveSettings;
-import io.fizeau.core.transport.ThreadRole.Kind;
+import io.fizeau.core.transport.ThreadRoleKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,36 +16,37 @@ public final class TransportNotes {
     /**
      * Returns the notes of one process.
      *
-     * @param end the prefix of each key: {@code client} or {@code server}.
+     * @param side the prefix of each key: {@code client} or {@code server}.
      * @param threads the thread factory of the open node.
      */
     public static Map<String, String> of(
-            final String end, final ConfiguredTransport transport, final PinnedThreads threads) {
+            final String side, final ConfiguredTransport transport, final PinnedThreads threads) {
         final EffectiveSettings effective = transport.effectiveSettings();
         final List<NodeThread> all = threads.nodeThreads();
         final Map<String, String> notes = new LinkedHashMap<>();
-        notes.put(end + "Settings", transport.effectiveSpec().text());
-        notes.put(end + "TransportThreads", describe(all, threads.pinTrouble().isEmpty()));
+        notes.put(side + "Settings", transport.effectiveSpec().text());
+        notes.put(
+                side + "TransportThreads", describe(all, threads.pinningError().isEmpty()));
         if (effective.batchBytes() > 0) {
-            notes.put(end + "BatchBytes", Integer.toString(effective.batchBytes()));
+            notes.put(side + "BatchBytes", Integer.toString(effective.batchBytes()));
         }
         if (!effective.driverMode().isEmpty()) {
-            notes.put(end + "Driver", effective.driverMode());
+            notes.put(side + "Driver", effective.driverMode());
         }
         final long spinning = all.stream()
                 .map(NodeThread::role)
-                .filter(role -> role.spins() && role.kind() != Kind.WORKER)
+                .filter(role -> role.spins() && role.kind() != ThreadRoleKind.WORKER)
                 .count();
         if (spinning > 0) {
-            notes.put(end + "DriverSpins", Long.toString(spinning));
+            notes.put(side + "DriverSpins", Long.toString(spinning));
         }
         final long unpinned = all.stream()
-                .filter(thread -> thread.role().kind() == Kind.DRIVER)
+                .filter(thread -> thread.role().kind() == ThreadRoleKind.DRIVER)
                 .filter(thread ->
-                        thread.cpus().size() != 1 || !threads.pinTrouble().isEmpty())
+                        thread.cpus().size() != 1 || !threads.pinningError().isEmpty())
                 .count();
         if (unpinned > 0) {
-            notes.put(end + "DriverUnpinned", Long.toString(unpinned));
+            notes.put(side + "DriverUnpinned", Long.toString(unpinned));
         }
         return notes;
     }

@@ -1,6 +1,6 @@
 package io.fizeau.bench.common.settings;
 
-import io.fizeau.core.host.JvmManifest;
+import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.transports.datagram.trace.TraceSettings;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LinkClient;
@@ -13,23 +13,23 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The default JVM options of a fork. Its servers inherit the fork's options, see {@link JvmCommand}. {@code JvmDescription} in the results
- * module lists them too, to tell them from the user's.
+ * The default JVM options of a fork. Its servers inherit the fork's options, see {@link JvmCommand}.
+ * {@code JvmDescription} in the results module lists them too, to distinguish them from the user's.
  */
 public final class BenchmarkJvm {
-    /** Agrona reaches into this package. */
+    /** Opens the JDK-internal package that Agrona uses. */
     public static final String ADD_OPENS = JvmCommand.ADD_OPENS;
 
-    /** From JDK 24 on native calls warn without it; 17 knows it too. */
+    /** Suppresses the native access warning of JDK 24 and later. JDK 17 also accepts it. */
     public static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 
-    /** No collector threads that take turns with pinned ones: nothing that is measured should allocate. */
+    /** Avoids GC threads that compete with pinned threads. Measured code should not allocate. */
     public static final String COLLECTOR = "-XX:+UseSerialGC";
 
-    /** A heap that neither grows nor shrinks. */
+    /** The initial heap size, equal to the max so that the heap is never resized. */
     public static final String HEAP_MIN = "-Xms512m";
 
-    /** As {@link #HEAP_MIN}. */
+    /** The max heap size. */
     public static final String HEAP_MAX = "-Xmx512m";
 
     /** Keeps HotSpot from echoing the following compile commands. */
@@ -41,28 +41,34 @@ public final class BenchmarkJvm {
      */
     public static final String COMPILE_STUBS_EARLY = "-XX:CompileCommand=CompileThresholdScaling,*_jmhTest::*,0.02";
 
-    private static final String CLASS_ARCHIVE = "-XX:SharedArchiveFile=";
+    private static final String CDS_ARCHIVE_PREFIX = "-XX:SharedArchiveFile=";
 
-    /** From JDK 24 on, it calls an archive of its own faulty where a package is opened, although it uses the rest of it. */
-    private static final String QUIET = "-Xlog:cds=off";
+    /**
+     * Suppresses a CDS error that JDK 24 and later log with {@code --add-opens}, although they still use the rest of
+     * the archive.
+     */
+    private static final String CDS_LOG_OFF = "-Xlog:cds=off";
 
-    /** Of benchmarks that ask which messages a loss hit: protocols that can trace do, in memory. Costs 10 ns or so for each event. */
-    public static final String TRACES = "-D" + TraceSettings.RECORDS + "=524288";
+    /**
+     * Enables in-memory protocol tracing for benchmarks that identify loss-affected messages. Costs about 10 ns per
+     * event.
+     */
+    public static final String ENABLE_TRACING = "-D" + TraceSettings.RECORDS_PROPERTY + "=524288";
 
-    private static final String COLLECTORS = "-XX:\\+Use(" + String.join("|", JvmManifest.COLLECTORS) + ")GC";
-    private static final String MIN_HEAP = "-Xms.*|-XX:(Initial|Min)(HeapSize|RAMPercentage)=.*";
-    private static final String MAX_HEAP = "-Xmx.*|-XX:Max(HeapSize|RAMPercentage)=.*";
+    private static final String COLLECTOR_REGEX = "-XX:\\+Use(" + String.join("|", JvmManifest.COLLECTORS) + ")GC";
+    private static final String MIN_HEAP_REGEX = "-Xms.*|-XX:(Initial|Min)(HeapSize|RAMPercentage)=.*";
+    private static final String MAX_HEAP_REGEX = "-Xmx.*|-XX:Max(HeapSize|RAMPercentage)=.*";
 
     private BenchmarkJvm() {}
 
     /** Returns a benchmark's JVM options and the user's. Any heap size removes both default sizes, which could contradict it. */
     public static List<String> override(final List<String> defaults, final List<String> overrides) {
-        return merge(defaults, overrides, List.of(COLLECTORS, MIN_HEAP + '|' + MAX_HEAP));
+        return merge(defaults, overrides, List.of(COLLECTOR_REGEX, MIN_HEAP_REGEX + '|' + MAX_HEAP_REGEX));
     }
 
     /** Returns the shared JVM options and a variant's, whose collector, min heap and max heap each replace the shared one. */
-    public static List<String> inherit(final List<String> shared, final List<String> own) {
-        return merge(shared, own, List.of(COLLECTORS, MIN_HEAP, MAX_HEAP));
+    public static List<String> inherit(final List<String> shared, final List<String> variantOptions) {
+        return merge(shared, variantOptions, List.of(COLLECTOR_REGEX, MIN_HEAP_REGEX, MAX_HEAP_REGEX));
     }
 
     private static List<String> merge(
@@ -77,45 +83,37 @@ public final class BenchmarkJvm {
         return List.copyOf(options);
     }
 
-    /**
-     * Whether a line of a JVM's output may tell why it failed.
-     *
-     * @return false if it is blank, or only names the options that the JVM took from a variable.
-     */
-    public static boolean saysSomething(final String line) {
+    /** Returns whether a line of JVM output may explain a failure. Blank lines and "Picked up" notices do not. */
+    public static boolean isDiagnosticLine(final String line) {
         return !line.isBlank() && !line.matches("(NOTE: )?Picked up \\w+: .*");
     }
 
     /**
-     * The options that this user's variables add to those of a benchmark, for whoever reads why a JVM did not start.
+     * Describes the JVM options added by environment variables, for the error message of a failed JVM start.
      *
-     * @return a text in parentheses that begins with a space; empty if there are none.
+     * @return a parenthesised text with a leading space, or an empty string if there are none.
      */
-    public static String optionsFromOutside() {
-        final String set = JvmCommand.OPTION_VARIABLES.stream()
+    public static String describeEnvironmentOptions() {
+        final String assignments = JvmCommand.OPTION_VARIABLES.stream()
                 .filter(name -> System.getenv(name) != null)
                 .map(name -> name + '=' + System.getenv(name))
                 .collect(Collectors.joining(" "));
-        return set.isEmpty() ? "" : " (" + set + " adds options to those of the benchmark: unset it)";
+        return assignments.isEmpty() ? "" : " (" + assignments + " adds options to those of the benchmark: unset it)";
     }
 
     /**
-     * The flags with which a JVM maps classes from an archive (class data sharing) rather than parse and verify those of its jars. It starts
-     * faster, and runs the same code.
+     * Returns the flags that enable class data sharing (CDS), which speeds up startup without changing the code that
+     * runs.
      *
-     * @param archive what a JVM with the same class path has left.
+     * @param archive an archive created by a JVM with the same class path.
      */
-    public static List<String> mappingClassesOf(final Path archive) {
-        return List.of(CLASS_ARCHIVE + archive, QUIET);
+    public static List<String> cdsFlags(final Path archive) {
+        return List.of(CDS_ARCHIVE_PREFIX + archive, CDS_LOG_OFF);
     }
 
-    /**
-     * Whether an argument is one of {@link #mappingClassesOf}.
-     *
-     * @return false for everything that may change what is measured.
-     */
-    public static boolean mapsClasses(final String argument) {
-        return argument.startsWith(CLASS_ARCHIVE) || argument.equals(QUIET);
+    /** Returns whether an argument is one of {@link #cdsFlags}, and therefore does not affect measurements. */
+    public static boolean isCdsFlag(final String argument) {
+        return argument.startsWith(CDS_ARCHIVE_PREFIX) || argument.equals(CDS_LOG_OFF);
     }
 
     /**
@@ -138,11 +136,7 @@ public final class BenchmarkJvm {
                 .anyMatch(name -> name.startsWith("io/fizeau/") && name.endsWith(suffix));
     }
 
-    /**
-     * All of them.
-     *
-     * @return an unmodifiable list, in the order of the command line.
-     */
+    /** Returns the default flags in command line order. */
     public static List<String> flags() {
         return List.of(ADD_OPENS, NATIVE_ACCESS, COLLECTOR, HEAP_MIN, HEAP_MAX, COMPILE_QUIETLY, COMPILE_STUBS_EARLY);
     }

@@ -1,8 +1,8 @@
 package io.fizeau.bench.common.settings;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.core.host.JvmManifest;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.link.JvmCommand;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The notes in which a client or server describes its own JVM and build. Equal values at both ends show that a variant
+ * The notes in which a client or server describes its own JVM and build. Equal values on both sides show that a variant
  * applied to both. Thread-safe.
  */
 public final class JvmNotes {
@@ -49,7 +49,7 @@ public final class JvmNotes {
         final Map<String, String> notes = new LinkedHashMap<>();
         notes.put("Jvm", System.getProperty("java.version") + ' ' + collectorAndHeap());
         notes.put("JvmArgs", String.join(" ", command.options()));
-        final Path jar = LaunchSettings.placeOf(JvmNotes.class);
+        final Path jar = LaunchSettings.codeLocation(JvmNotes.class);
         notes.put("Build", Files.isRegularFile(jar) ? checksum(List.of(jar)) : HostFiles.UNAVAILABLE + "not a jar");
         if (!command.plugins().isEmpty()) {
             notes.put(

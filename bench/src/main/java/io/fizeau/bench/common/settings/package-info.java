@@ -1,4 +1,4 @@
-/** The one place where system properties become records. */
+/** Records that hold the values of system properties. */
 @NullMarked
 package io.fizeau.bench.common.settings;
 

@@ -1,7 +1,7 @@
 package io.fizeau.bench.common.stall;
 
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.core.latency.LatencyRecorder;
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
@@ -74,7 +74,7 @@ public record LatencyBounds(
                 high.record(rawNs[i]);
             }
         }
-        return new LatencyBounds(subtractStalls(messages, rawNs, windows), high.take(), Optional.of(independence));
+        return new LatencyBounds(subtractStalls(messages, rawNs, windows), high.drain(), Optional.of(independence));
     }
 
     /** Returns the fraction of the messages that {@link #high()} excludes, from 0 to 1. */
@@ -111,7 +111,7 @@ public record LatencyBounds(
     private static LatencyDistribution subtractStalls(
             final MessageLog messages, final long[] rawNs, final StallLog stalls) {
         final long minNs = Arrays.stream(rawNs).min().orElseThrow();
-        final LatencyRecorder low = LatencyRecorder.ofValues();
+        final LatencyRecorder low = LatencyRecorder.withoutEpisodes();
         long previousResponseNs = messages.intendedNs(0);
         long delayNs = 0;
         long excessLosses = lossesCausedByStalls(messages, stalls);
@@ -128,6 +128,6 @@ public record LatencyBounds(
             previousResponseNs = responseNs;
             low.record(rawNs[i] - delayNs);
         }
-        return low.take();
+        return low.drain();
     }
 }

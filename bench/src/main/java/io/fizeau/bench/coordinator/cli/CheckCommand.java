@@ -1,18 +1,18 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.common.settings.Keys;
+import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.KitVerdicts;
-import io.fizeau.bench.coordinator.runner.KitVerdicts.KitCache;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.TckCache;
+import io.fizeau.bench.coordinator.runner.TckResults;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.tck.KitReport;
-import io.fizeau.core.tck.KitReport.Outcome;
-import io.fizeau.core.tck.KitReport.Result;
-import io.fizeau.core.tck.KitRunner;
+import io.fizeau.core.tck.TckReport;
+import io.fizeau.core.tck.TckRunner;
+import io.fizeau.core.tck.TckTestResult;
+import io.fizeau.core.tck.TckTestStatus;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.results.cli.ExitStatus;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class CheckCommand implements Callable<Integer> {
 
     CheckCommand(final LaunchSettings settings) {
         this.terminal = settings.terminal();
-        this.cache = settings.cache().resolve("kit");
+        this.cache = settings.cacheDirectory().resolve("tck");
     }
 
     @Override
@@ -70,105 +70,108 @@ final class CheckCommand implements Callable<Integer> {
         if (repeat < 1) {
             throw TransportException.badRequest("--repeat " + repeat + " must be at least 1");
         }
-        Keys.prepare(registry, transport, terminal.out());
+        KeyProvisioner.prepare(registry, transport, terminal.out());
         terminal.out().println("Checking " + spec + " (passed/run, each test in every threading mode) ...");
-        final KitLines lines = new KitLines(terminal);
-        final List<Outcome> outcomes = new ArrayList<>();
-        try (Interruption interruption = new Interruption()) {
+        final TckProgressPrinter printer = new TckProgressPrinter(terminal);
+        final List<TckTestResult> outcomes = new ArrayList<>();
+        try (GracefulShutdown interruption = new GracefulShutdown()) {
             for (int count = 0; count < repeat && !interruption.isRequested(); count++) {
                 outcomes.addAll(interruption.interruptibly(
-                        () -> KitRunner.run(spec, Thread.currentThread().getContextClassLoader(), only, lines::add)
-                                .outcomes()));
+                        () -> TckRunner.run(spec, Thread.currentThread().getContextClassLoader(), only, printer::add)
+                                .results()));
                 if (outcomes.isEmpty()) {
                     throw TransportException.badRequest("--only " + only
                             + " matches no TCK test: without it, 'fizeau check " + spec + "' shows all names");
                 }
             }
-            final KitReport report = new KitReport(spec, outcomes);
+            final TckReport report = new TckReport(spec, outcomes);
             if (only.isEmpty() && !interruption.isRequested()) {
-                // The next 'fizeau run' goes by it.
-                new KitCache(cache).keep(transport.spec().text(), KitVerdicts.of(report));
+                // Cached for the next 'fizeau run'.
+                new TckCache(cache).store(transport.spec().text(), TckResults.of(report));
             }
-            lines.finish();
+            printer.printCurrentTest();
             return summarise(report);
         }
     }
 
-    private int summarise(final KitReport report) {
+    private int summarise(final TckReport report) {
         final String verdict = report.isPassed()
                 ? "meets its guarantees"
-                : report.count(Result.FAILED) == 0 ? "NOTHING WAS TESTED" : "VIOLATES its guarantees";
+                : report.count(TckTestStatus.FAILED) == 0 ? "NOTHING WAS TESTED" : "VIOLATES its guarantees";
         terminal.out()
-                .println(spec + ": " + verdict + ". " + report.count(Result.PASSED) + " passed, "
-                        + report.count(Result.FAILED) + " failed, " + report.count(Result.REMARK) + " with a warning, "
-                        + report.count(Result.SKIPPED) + " skipped");
+                .println(spec + ": " + verdict + ". " + report.count(TckTestStatus.PASSED) + " passed, "
+                        + report.count(TckTestStatus.FAILED) + " failed, " + report.count(TckTestStatus.WARNING)
+                        + " with a warning, "
+                        + report.count(TckTestStatus.SKIPPED) + " skipped");
         return report.isPassed() ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
-    /** Shows a run of the kit while it goes on: a line for each test, once all ways of driving it are through. Used by one thread. */
-    private static final class KitLines {
-        private static final int SHOWN_REASONS = 4;
+    /**
+     * Prints the progress of a TCK run: one line per test, after it has run in all threading modes. Not thread-safe.
+     */
+    private static final class TckProgressPrinter {
+        private static final int MAX_SHOWN_REASONS = 4;
         private static final String CLEAR_LINE = "\r\033[K";
 
         private final Terminal terminal;
-        private final List<Outcome> current = new ArrayList<>();
+        private final List<TckTestResult> current = new ArrayList<>();
         private int count;
 
-        KitLines(final Terminal terminal) {
+        TckProgressPrinter(final Terminal terminal) {
             this.terminal = terminal;
         }
 
-        void add(final Outcome outcome) {
+        void add(final TckTestResult outcome) {
             if (!current.isEmpty() && !current.get(0).test().equals(outcome.test())) {
-                finish();
+                printCurrentTest();
             }
             current.add(outcome);
             count++;
             if (terminal.isInteractive()) {
-                terminal.out().print(CLEAR_LINE + terminal.fit("  " + count + " tests  " + outcome.name()));
+                terminal.out().print(CLEAR_LINE + terminal.truncate("  " + count + " tests  " + outcome.name()));
             }
         }
 
-        /** Shows the test that the last outcomes belong to. */
-        void finish() {
+        /** Prints the result of the current test. */
+        void printCurrentTest() {
             if (current.isEmpty()) {
                 return;
             }
             final Set<String> reasons = new LinkedHashSet<>();
             double seconds = 0;
-            for (final Outcome outcome : current) {
+            for (final TckTestResult outcome : current) {
                 seconds += outcome.duration().toNanos() / 1e9;
-                if (outcome.result() == Result.FAILED || outcome.result() == Result.REMARK) {
-                    reasons.add((outcome.way().isEmpty() ? "" : outcome.way() + ": ")
+                if (outcome.status() == TckTestStatus.FAILED || outcome.status() == TckTestStatus.WARNING) {
+                    reasons.add((outcome.config().isEmpty() ? "" : outcome.config() + ": ")
                             + outcome.reason()
                             + '\n'
-                            + outcome.steps());
-                } else if (outcome.result() == Result.SKIPPED) {
+                            + outcome.trace());
+                } else if (outcome.status() == TckTestStatus.SKIPPED) {
                     reasons.add("skipped: " + outcome.reason());
                 }
             }
-            final KitReport report = new KitReport("", current);
-            final String verdict = report.count(Result.FAILED) > 0
+            final TckReport report = new TckReport("", current);
+            final String verdict = report.count(TckTestStatus.FAILED) > 0
                     ? "FAILED"
-                    : report.count(Result.REMARK) > 0
+                    : report.count(TckTestStatus.WARNING) > 0
                             ? "warning"
-                            : report.count(Result.PASSED) > 0 ? "passed" : "skipped";
+                            : report.count(TckTestStatus.PASSED) > 0 ? "passed" : "skipped";
             terminal.out()
                     .printf(
                             Locale.ROOT,
                             "%s  %-7s %3d/%-3d %6.2f s  %s%n",
                             terminal.isInteractive() ? CLEAR_LINE : "",
                             verdict,
-                            report.count(Result.PASSED),
+                            report.count(TckTestStatus.PASSED),
                             current.size(),
                             seconds,
                             current.get(0).test());
             reasons.stream()
-                    .limit(SHOWN_REASONS)
+                    .limit(MAX_SHOWN_REASONS)
                     .flatMap(String::lines)
                     .forEach(line -> terminal.out().println("            " + line));
-            if (reasons.size() > SHOWN_REASONS) {
-                terminal.out().println("            and " + (reasons.size() - SHOWN_REASONS) + " more");
+            if (reasons.size() > MAX_SHOWN_REASONS) {
+                terminal.out().println("            and " + (reasons.size() - MAX_SHOWN_REASONS) + " more");
             }
             current.clear();
         }

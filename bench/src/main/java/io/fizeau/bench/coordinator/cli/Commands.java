@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.results.cli.ChooseCommand;
 import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.cli.CompareCommand;
@@ -9,41 +8,36 @@ import io.fizeau.results.cli.HistoryCommand;
 import io.fizeau.results.cli.QueryCommand;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** The registry of the subcommands of {@code fizeau}. */
 final class Commands {
-    /** A heading in the help text, with its commands. */
-    record Group(String title, List<Entry> commands) {
-        Group(final String title, final Entry... commands) {
-            this(title, List.of(commands));
-        }
-    }
 
-    /** A command; the factory creates its picocli-annotated object. */
-    record Entry(String name, String summary, Function<LaunchSettings, Object> factory) {}
-
-    static final List<Group> GROUPS = List.of(
-            new Group(
+    static final List<CommandGroup> GROUPS = List.of(
+            new CommandGroup(
                     "Measure",
-                    new Entry("run", "compare transports, options, builds or JVMs", RunCommand::new),
-                    new Entry("sweep", "find the highest sustainable message rate", SweepCommand::new),
-                    new Entry("serve", "start a server for a client on another host", ServeCommand::new)),
-            new Group(
+                    new CommandEntry("run", "compare transports, options, builds or JVMs", RunCommand::new),
+                    new CommandEntry("sweep", "find the highest sustainable message rate", SweepCommand::new),
+                    new CommandEntry("serve", "start a server for a client on another host", ServeCommand::new)),
+            new CommandGroup(
                     "Analyse",
-                    new Entry("show", "results, HTML report, traces or progress of a run", ShowTraceCommand::new),
-                    new Entry("compare", "compare two runs; a regression gate for CI", unused -> new CompareCommand()),
-                    new Entry("history", "a metric over time, with change points", unused -> new HistoryCommand()),
-                    new Entry("choose", "rank transports by your requirements", unused -> new ChooseCommand()),
-                    new Entry("export", "write runs as Parquet, CSV or ZIP", unused -> new ExportCommand()),
-                    new Entry("query", "run SQL on exported runs", unused -> new QueryCommand())),
-            new Group(
+                    new CommandEntry(
+                            "show", "results, HTML report, traces or progress of a run", ShowTraceCommand::new),
+                    new CommandEntry(
+                            "compare", "compare two runs; a regression gate for CI", unused -> new CompareCommand()),
+                    new CommandEntry(
+                            "history", "a metric over time, with change points", unused -> new HistoryCommand()),
+                    new CommandEntry("choose", "rank transports by your requirements", unused -> new ChooseCommand()),
+                    new CommandEntry("export", "write runs as Parquet, CSV or ZIP", unused -> new ExportCommand()),
+                    new CommandEntry("query", "run SQL on exported runs", unused -> new QueryCommand())),
+            new CommandGroup(
                     "Set up",
-                    new Entry("list", "list transports, layers and their guarantees", ListCommand::new),
-                    new Entry("check", "run the conformance tests (TCK) on a transport", CheckCommand::new),
-                    new Entry("new", "create a Maven project for your transport or layer", NewCommand::new),
-                    new Entry("doctor", "check this machine; --self-test validates the harness", DoctorCommand::new),
-                    new Entry("help", "the options of a command; --completion for bash and zsh", HelpCommand::new)));
+                    new CommandEntry("list", "list transports, layers and their guarantees", ListCommand::new),
+                    new CommandEntry("check", "run the conformance tests (TCK) on a transport", CheckCommand::new),
+                    new CommandEntry("new", "create a Maven project for your transport or layer", NewCommand::new),
+                    new CommandEntry(
+                            "doctor", "check this machine; --self-test validates the harness", DoctorCommand::new),
+                    new CommandEntry(
+                            "help", "the options of a command; --completion for bash and zsh", HelpCommand::new)));
 
     /** The replacement of each removed command. */
     static final Map<String, String> REMOVED = Map.ofEntries(
@@ -61,12 +55,12 @@ final class Commands {
 
     private Commands() {}
 
-    static List<Entry> all() {
+    static List<CommandEntry> all() {
         return GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
     }
 
     static List<String> names() {
-        return all().stream().map(Entry::name).toList();
+        return all().stream().map(CommandEntry::name).toList();
     }
 
     /** Returns the error message for a name that is not registered. */

@@ -1,11 +1,12 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.doctor.Examination;
-import io.fizeau.bench.coordinator.doctor.Examination.Finding;
+import io.fizeau.bench.coordinator.doctor.DiagnosticFinding;
+import io.fizeau.bench.coordinator.doctor.DiagnosticLevel;
+import io.fizeau.bench.coordinator.doctor.Diagnostics;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.cli.OptionRules;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -54,30 +55,31 @@ final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRules.require(spec, isSelfTest, "--self-test", "--only", "--cases", "--format", "--out", "--wait");
-        return hosts.onEach(settings).orElseGet(isSelfTest ? selfTest::run : this::examine);
+        return hosts.runOnEachHost(settings).orElseGet(isSelfTest ? selfTest::run : this::examine);
     }
 
     private int examine() {
         out.println("Examining this machine, about five seconds ...");
-        final List<Finding> findings = Examination.ofThisHost().findings();
-        for (final Finding finding : findings) {
+        final List<DiagnosticFinding> findings = Diagnostics.ofThisHost().findings();
+        for (final DiagnosticFinding finding : findings) {
             out.printf(Locale.ROOT, "%-4s  %-20s %s%n", finding.level(), finding.subject(), finding.text());
             if (!finding.advice().isEmpty()) {
                 out.printf(Locale.ROOT, "%-4s  %-20s -> %s%n", "", "", finding.advice());
             }
         }
-        final long bad = count(findings, Finding.Level.BAD);
-        final long warnings = count(findings, Finding.Level.WARN);
+        final long bad = count(findings, DiagnosticLevel.BAD);
+        final long warnings = count(findings, DiagnosticLevel.WARN);
         out.println(
                 bad > 0
-                        ? "Not fit to measure on: " + bad + " BAD, " + warnings + " WARN."
+                        ? "Not suitable for measurements: " + bad + " BAD, " + warnings + " WARN."
                         : warnings > 0
-                                ? "Fit to measure on, with " + Figures.counted(warnings, "warning") + "."
-                                : "Fit to measure on.");
+                                ? "Suitable for measurements, with " + NumberFormats.pluralize(warnings, "warning")
+                                        + "."
+                                : "Suitable for measurements.");
         return bad > 0 ? ExitStatus.FAILED : ExitStatus.OK;
     }
 
-    private static long count(final List<Finding> findings, final Finding.Level level) {
+    private static long count(final List<DiagnosticFinding> findings, final DiagnosticLevel level) {
         return findings.stream().filter(finding -> finding.level() == level).count();
     }
 }

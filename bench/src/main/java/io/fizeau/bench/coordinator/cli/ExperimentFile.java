@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.CommandErrors;
@@ -46,10 +46,10 @@ final class ExperimentFile {
     static final String JMH = "jmh";
 
     /** Splits a string of JVM options, but not a value that contains a space. */
-    static final String BETWEEN_JVM_OPTIONS = "\\s+(?=-)";
+    static final String JVM_OPTION_SEPARATOR = "\\s+(?=-)";
 
     /** The options that describe one invocation, and not the experiment. */
-    private static final Set<String> INVOCATION = Set.of("out", "wait", "dryRun", "debug", "help", "version");
+    private static final Set<String> INVOCATION_OPTIONS = Set.of("out", "wait", "dryRun", "debug", "help", "version");
 
     private static final Map<String, String> SYNONYMS =
             Map.of("jdk", "java", "jvm", "java", "forks", "rounds", "jvmArgsAppend", "jvmArgs", "params", JMH);
@@ -59,7 +59,7 @@ final class ExperimentFile {
 
     private final Path path;
     private final Map<String, Integer> lines = new HashMap<>();
-    private final List<Variant> variants = new ArrayList<>();
+    private final List<PlannedVariant> variants = new ArrayList<>();
     private final List<String> jmh = new ArrayList<>();
 
     private ExperimentFile(final Path path) {
@@ -96,7 +96,7 @@ final class ExperimentFile {
         final Map<String, OptionSpec> keys = new LinkedHashMap<>();
         for (final OptionSpec option : command.options()) {
             final String key = camelCase(option.longestName().substring(2));
-            if (!option.hidden() && !INVOCATION.contains(key)) {
+            if (!option.hidden() && !INVOCATION_OPTIONS.contains(key)) {
                 keys.put(key, option);
             }
         }
@@ -114,19 +114,19 @@ final class ExperimentFile {
     }
 
     private static Map<Object, Object> withoutEmpty(final Map<?, ?> map) {
-        final Map<Object, Object> kept = new LinkedHashMap<>();
+        final Map<Object, Object> filtered = new LinkedHashMap<>();
         map.forEach((key, value) -> {
             if (value instanceof Map<?, ?> nested) {
-                kept.put(key, withoutEmpty(nested));
+                filtered.put(key, withoutEmpty(nested));
             } else if (value != null && !List.of("", false, List.of()).contains(value)) {
                 // A copy, because SnakeYAML writes an alias for an object that occurs twice.
-                kept.put(key, value instanceof List<?> list ? new ArrayList<>(list) : value);
+                filtered.put(key, value instanceof List<?> list ? new ArrayList<>(list) : value);
             }
         });
-        return kept;
+        return filtered;
     }
 
-    List<Variant> variants() {
+    List<PlannedVariant> variants() {
         return variants;
     }
 
@@ -190,7 +190,7 @@ final class ExperimentFile {
     }
 
     private static String hint(final String key, final List<String> known) {
-        if (INVOCATION.contains(camelCase(key))) {
+        if (INVOCATION_OPTIONS.contains(camelCase(key))) {
             return " Give it on the command line.";
         }
         final String suggestion = CommandErrors.suggestion(SYNONYMS.getOrDefault(key, camelCase(key)), known);
@@ -204,18 +204,18 @@ final class ExperimentFile {
         final Map<String, Node> fields =
                 node.getTag().equals(Tag.NULL) ? Map.of() : entries(node, VARIANTS + '.' + name + '.', VARIANT_KEYS);
         final Function<String, String> single = key -> Optional.ofNullable(fields.get(key))
-                .map(value -> located(key, text(key, value)))
+                .map(value -> resolveIfPath(key, text(key, value)))
                 .orElse("");
         final BiFunction<String, String, List<String>> list = (key, separator) -> Optional.ofNullable(fields.get(key))
                 .map(value -> texts(key, value, separator))
                 .orElse(List.of());
-        variants.add(new Variant(
+        variants.add(new PlannedVariant(
                 name,
                 single.apply("transport"),
                 single.apply("build"),
                 list.apply("plugin", ""),
                 single.apply("java"),
-                list.apply("jvmArgs", BETWEEN_JVM_OPTIONS)));
+                list.apply("jvmArgs", JVM_OPTION_SEPARATOR)));
     }
 
     private Object value(final String key, final Node node, final OptionSpec option) {
@@ -224,7 +224,7 @@ final class ExperimentFile {
                 ? texts(key, node, option.splitRegex()).stream()
                         .map(text -> convert(key, node, text, type))
                         .collect(Collectors.toCollection(ArrayList::new))
-                : convert(key, node, located(key, text(key, node)), type);
+                : convert(key, node, resolveIfPath(key, text(key, node)), type);
     }
 
     private Object convert(final String key, final Node node, final String text, final Class<?> type) {
@@ -255,7 +255,7 @@ final class ExperimentFile {
                 .stream()
                         .map(element -> text(key, element))
                         .flatMap(text -> separator.isEmpty() ? Stream.of(text) : Stream.of(text.split(separator, -1)))
-                        .map(text -> located(key, text.strip()))
+                        .map(text -> resolveIfPath(key, text.strip()))
                         .toList();
     }
 
@@ -270,7 +270,7 @@ final class ExperimentFile {
     }
 
     /** Resolves a path against the directory of the file. Returns other values unchanged. */
-    private String located(final String key, final String value) {
+    private String resolveIfPath(final String key, final String value) {
         final Path resolved = value.startsWith("~/")
                 ? Path.of(System.getProperty("user.home"), value.substring(2))
                 : path.toAbsolutePath().resolveSibling(value).normalize();

@@ -2,7 +2,7 @@ package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.ServerPlace;
+import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.transports.link.LinkClient;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ final class ExperimentOptions {
             names = "--plugin",
             paramLabel = "PATH",
             description =
-                    "your transport, layer or suite: a jar, a folder of jars, or a built Maven project; repeatable")
+                    "your transport, layer or suite: a jar, a directory of jars, or a built Maven project; repeatable")
     List<String> plugins = new ArrayList<>();
 
     @Option(
@@ -63,7 +63,7 @@ final class ExperimentOptions {
 
     @Option(
             names = "--jvm-args",
-            split = ExperimentFile.BETWEEN_JVM_OPTIONS,
+            split = ExperimentFile.JVM_OPTION_SEPARATOR,
             hideParamSyntax = true,
             paramLabel = "OPTIONS",
             description = "JVM options of client and server; a collector or heap size replaces the default ("
@@ -165,9 +165,10 @@ final class ExperimentOptions {
                 || !ExperimentException.at("via", hosts::names).isEmpty();
     }
 
-    ServerPlace serverPlace() {
+    ServerLocation serverPlace() {
         return ExperimentException.at(
-                "server", () -> new ServerPlace(server, network == null ? List.of() : new LinkClient(network).hosts()));
+                "server",
+                () -> new ServerLocation(server, network == null ? List.of() : new LinkClient(network).hosts()));
     }
 
     /** Rejects the options that depend on another one that is missing, or that contradict each other. */

@@ -1,8 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.cli.Commands.Entry;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.cli.ExitStatus;
@@ -54,7 +53,7 @@ public final class FizeauCommand implements Callable<Integer> {
     static int execute(final LaunchSettings settings) {
         final List<String> arguments = settings.commandLine();
         // Picocli reflects on every command that it gets, so adding only those on the command line starts faster.
-        final List<Entry> named = Commands.all().stream()
+        final List<CommandEntry> named = Commands.all().stream()
                 .filter(entry -> arguments.contains(entry.name()))
                 .toList();
         return commandLine(settings, named).execute(arguments.toArray(String[]::new));
@@ -65,14 +64,14 @@ public final class FizeauCommand implements Callable<Integer> {
         return commandLine(settings, Commands.all());
     }
 
-    private static CommandLine commandLine(final LaunchSettings settings, final List<Entry> commands) {
-        final IVersionProvider version = () -> new String[] {"fizeau " + BuildFacts.currentVersion()};
+    private static CommandLine commandLine(final LaunchSettings settings, final List<CommandEntry> commands) {
+        final IVersionProvider version = () -> new String[] {"fizeau " + BuildInfo.currentVersion()};
         final CommandLine root = new CommandLine(new FizeauCommand())
                 .setStopAtPositional(true)
                 .setHelpSectionKeys(List.of("overview"))
                 .setHelpSectionMap(Map.of("overview", help -> HelpCommand.overview()));
         root.getCommandSpec().versionProvider(version);
-        for (final Entry entry : commands) {
+        for (final CommandEntry entry : commands) {
             final CommandLine command = new CommandLine(entry.factory().apply(settings));
             command.getCommandSpec().versionProvider(version).usageMessage().abbreviateSynopsis(true);
             root.addSubcommand(entry.name(), command);

@@ -1,8 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.cli.Commands.Entry;
-import io.fizeau.bench.coordinator.cli.Commands.Group;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -47,9 +45,9 @@ final class HelpCommand implements Callable<Integer> {
     /** Returns the grouped list of commands, which fits on one screen. */
     static String overview() {
         final List<String> lines = new ArrayList<>(List.of("Usage: fizeau COMMAND [OPTIONS]"));
-        for (final Group group : Commands.GROUPS) {
+        for (final CommandGroup group : Commands.GROUPS) {
             lines.add(group.title() + ':');
-            for (final Entry command : group.commands()) {
+            for (final CommandEntry command : group.commands()) {
                 lines.add(String.format(Locale.ROOT, "  %-9s %s", command.name(), command.summary()));
             }
         }

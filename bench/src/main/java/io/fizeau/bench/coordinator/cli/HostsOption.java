@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.hosts.HostsRun;
+import io.fizeau.bench.coordinator.hosts.MultiHostRun;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +33,12 @@ final class HostsOption {
         return hosts;
     }
 
-    boolean isBySlurm() {
+    boolean usesSrun() {
         return via.equals("srun");
     }
 
     /** Runs this command on each host, and returns the highest exit status; empty if there are no hosts. */
-    Optional<Integer> onEach(final LaunchSettings settings) {
-        return names().isEmpty() ? Optional.empty() : Optional.of(HostsRun.onEach(hosts, isBySlurm(), settings));
+    Optional<Integer> runOnEachHost(final LaunchSettings settings) {
+        return names().isEmpty() ? Optional.empty() : Optional.of(MultiHostRun.runOnEach(hosts, usesSrun(), settings));
     }
 }

@@ -24,13 +24,13 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** What transports and layers there are, on one screen. */
+/** Lists the installed transports and layers on one screen. */
 @Command(
         name = "list",
         description = "Lists the transports and layers, their guarantees, and whether they can run here.",
         mixinStandardHelpOptions = true)
 final class ListCommand implements Callable<Integer> {
-    private static final int MODEL_BYTES = 1 << 20;
+    private static final int REFERENCE_MAX_MESSAGE_BYTES = 1 << 20;
 
     private final PrintStream out;
 
@@ -51,7 +51,7 @@ final class ListCommand implements Callable<Integer> {
         final Transports registry = options.transports();
         final List<ConfiguredTransport> all = new ArrayList<>();
         registry.transports().keySet().forEach(name -> all.add(registry.resolve(name)));
-        final Set<Guarantee> shared = shared(all);
+        final Set<Guarantee> shared = commonGuarantees(all);
         out.println(all.isEmpty() ? "No transports are installed." : "Transports");
         for (final ConfiguredTransport transport : all) {
             print(transport, shared);
@@ -68,24 +68,30 @@ final class ListCommand implements Callable<Integer> {
             out.println("Options of every transport");
             CommonOptions.all().forEach(this::print);
         } else {
-            out.println("Options, as in tcp-nio?sends=gathered, are shown by: fizeau list --options");
+            out.println("Options, as in tcp-nio?sends=batched, are shown by: fizeau list --options");
         }
         return ExitStatus.OK;
     }
 
     private void print(final ConfiguredTransport transport, final Set<Guarantee> shared) {
-        final String own = labels(transport.guarantees().all(), shared);
+        final String specific = labels(transport.guarantees().all(), shared);
         print(
                 transport.spec().text(),
                 transport.transport().description(),
                 transport.availability(),
-                "; up to " + size(transport.guarantees().maxMessageBytes()) + (own.isEmpty() ? "" : "; " + own),
+                "; up to " + formatSize(transport.guarantees().maxMessageBytes())
+                        + (specific.isEmpty() ? "" : "; " + specific),
                 transport.transport().options());
     }
 
     private void print(final Layer layer) {
         final Settings settings = Settings.of(layer.name(), layer.options(), Map.of());
-        print(layer.name(), layer.description(), layer.availability(settings), added(layer, settings), layer.options());
+        print(
+                layer.name(),
+                layer.description(),
+                layer.availability(settings),
+                describeAdditions(layer, settings),
+                layer.options());
     }
 
     private void print(
@@ -93,52 +99,58 @@ final class ListCommand implements Callable<Integer> {
             final String description,
             final Availability availability,
             final String guarantees,
-            final List<Option<?>> itsOptions) {
+            final List<Option<?>> ownOptions) {
         out.printf(Locale.ROOT, "  %-13s %s%n", name, description);
         final String state = availability.isAvailable() ? "can run here" : "CANNOT RUN HERE: " + availability.reason();
         out.printf(Locale.ROOT, "  %-13s %s%s%n", "", state, guarantees);
         if (showOptions) {
-            itsOptions.forEach(this::print);
+            ownOptions.forEach(this::print);
         }
     }
 
     /** Describes the guarantees and the overhead that a layer adds to a typical reliable transport. */
-    private static String added(final Layer layer, final Settings settings) {
-        final Guarantees below = Guarantees.connected(
-                MODEL_BYTES,
+    private static String describeAdditions(final Layer layer, final Settings settings) {
+        final Guarantees underlying = Guarantees.connected(
+                REFERENCE_MAX_MESSAGE_BYTES,
                 1,
                 Guarantee.RELIABLE,
                 Guarantee.ORDERED,
                 Guarantee.KEEPS_BOUNDARIES,
                 Guarantee.DUPLEX,
                 Guarantee.FLOW_CONTROLLED);
-        final Guarantees with = layer.guarantees(settings, below);
-        final String added = labels(with.all(), below.all());
-        final int longer = MODEL_BYTES - with.maxMessageBytes();
+        final Guarantees layered = layer.guarantees(settings, underlying);
+        final String added = labels(layered.all(), underlying.all());
+        final int overheadBytes = REFERENCE_MAX_MESSAGE_BYTES - layered.maxMessageBytes();
         return (added.isEmpty() ? "" : "; adds " + added)
-                + (longer == 0 ? "" : "; makes a message up to " + longer + " B longer");
+                + (overheadBytes == 0 ? "" : "; overhead up to " + overheadBytes + " B per message");
     }
 
     private void print(final Option<?> option) {
         final String value = option.defaultText().isEmpty() ? "(not set)" : option.defaultText();
-        out.printf(Locale.ROOT, "      %s=%s  %s [%s]%n", option.name(), value, option.description(), option.allowed());
+        out.printf(
+                Locale.ROOT,
+                "      %s=%s  %s [%s]%n",
+                option.name(),
+                value,
+                option.description(),
+                option.allowedValues());
     }
 
-    private static Set<Guarantee> shared(final Collection<ConfiguredTransport> all) {
+    private static Set<Guarantee> commonGuarantees(final Collection<ConfiguredTransport> all) {
         final EnumSet<Guarantee> shared =
                 all.size() < 2 ? EnumSet.noneOf(Guarantee.class) : EnumSet.allOf(Guarantee.class);
         all.forEach(transport -> shared.retainAll(transport.guarantees().all()));
         return shared;
     }
 
-    private static String labels(final Set<Guarantee> guarantees, final Set<Guarantee> without) {
+    private static String labels(final Set<Guarantee> guarantees, final Set<Guarantee> excluded) {
         return guarantees.stream()
-                .filter(guarantee -> !without.contains(guarantee))
+                .filter(guarantee -> !excluded.contains(guarantee))
                 .map(Guarantee::label)
                 .collect(Collectors.joining(", "));
     }
 
-    private static String size(final int bytes) {
+    private static String formatSize(final int bytes) {
         if (bytes < 1 << 10) {
             return bytes + " B";
         }

@@ -1,15 +1,15 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
+import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.runner.JmhLock;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** Whether to wait for another measurement on this machine, the same for every command that measures. Written by picocli. */
+/** The {@code --wait} option of the commands that measure. Written by picocli. */
 final class LockOption {
-    private static final int PLAIN_PERIOD_S = 60;
+    private static final int LOG_INTERVAL_SECONDS = 60;
 
     @Option(names = "--wait", order = 1, description = "wait until no other measurement runs on this machine")
     private boolean isWaiting;
@@ -20,16 +20,13 @@ final class LockOption {
     }
 
     /**
-     * Does something while no other measurement runs on this machine.
+     * Runs a task while holding the machine-wide measurement lock, and returns its result.
      *
-     * @param terminal is told for how long it has waited.
-     * @param work what to do.
-     * @param <T> what it gives.
-     * @return what it gave.
+     * @param terminal shows the time spent waiting for the lock.
      */
-    <T> T holding(final Terminal terminal, final Supplier<T> work) {
-        final LongConsumer onWaiting =
-                seconds -> terminal.showSeconds("waiting for another measurement to end", seconds, PLAIN_PERIOD_S);
-        return JmhLock.holding(isWaiting ? onWaiting : null, work);
+    <T> T withLock(final Terminal terminal, final Supplier<T> task) {
+        final LongConsumer onWaiting = seconds ->
+                terminal.showElapsed("waiting for another measurement to end", seconds, LOG_INTERVAL_SECONDS);
+        return JmhLock.withLock(isWaiting ? onWaiting : null, task);
     }
 }

@@ -2,19 +2,17 @@ package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
-import io.fizeau.bench.coordinator.hosts.HostsRun;
+import io.fizeau.bench.coordinator.hosts.MultiHostRun;
 import io.fizeau.bench.coordinator.hosts.SlurmJob;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Profile;
-import io.fizeau.bench.coordinator.plan.Variant;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
-import io.fizeau.transports.link.Lifeline;
+import io.fizeau.transports.link.HeartbeatInputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,19 +67,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     abstract Experiment experiment(VariantSet variants, List<String> jmhArguments);
 
     /** Validates this command's own options against the plan, and returns the measurement. */
-    abstract Measurement measurement(PreparedRun run);
-
-    /** A validated measurement. */
-    interface Measurement {
-        /** Returns the size and the estimated duration in one line, followed by what else the command does. */
-        List<String> description();
-
-        /** Returns whether the results compare the variants with a baseline. */
-        boolean hasBaseline();
-
-        /** Measures while no other JMH runs, and returns the exit status. */
-        int measure(RunLink link, Interruption interruption);
-    }
+    abstract MeasurementJob measurement(PreparedRun run);
 
     /** Returns the options for JMH, as the user gave them. */
     final List<String> jmhArguments() {
@@ -109,7 +95,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
         }
     }
 
-    private int execute(final List<Variant> declared) {
+    private int execute(final List<PlannedVariant> declared) {
         options.label = options.label.isEmpty() ? spec.name() : options.label;
         options.seed = Objects.requireNonNullElseGet(options.seed, System::currentTimeMillis);
         options.check();
@@ -118,13 +104,13 @@ abstract class MeasuringCommand implements Callable<Integer> {
             return Relaunch.withClassPath(variants.missingClassPath(), settings.commandLine());
         }
         if (options.hasLifeline) {
-            Lifeline.hold();
+            HeartbeatInputStream.exitWithParent();
         }
         final PreparedRun run =
-                new PreparedRun(settings, options, variants, experiment(variants, jmh), () -> stored(variants));
-        final Measurement measurement = measurement(run);
+                new PreparedRun(settings, options, variants, experiment(variants, jmh), () -> storedYaml(variants));
+        final MeasurementJob measurement = measurement(run);
         if (options.isDryRun || options.slurmParts != null) {
-            run.introduce(measurement);
+            run.printSummary(measurement);
         }
         if (options.isDryRun) {
             run.printDetails();
@@ -135,7 +121,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
         }
         if (variants.hasRevisions()) {
             // The build would disturb another measurement.
-            options.lock.holding(settings.terminal(), () -> {
+            options.lock.withLock(settings.terminal(), () -> {
                 variants.buildRevisions();
                 return variants;
             });
@@ -144,25 +130,25 @@ abstract class MeasuringCommand implements Callable<Integer> {
             slurmJob()
                     .submit(
                             run.redactedExperiment(),
-                            dispatched(variants.keys()),
+                            dispatchedYaml(variants.keys()),
                             settings.terminal().out());
             return ExitStatus.OK;
         }
         return options.isRemote() ? runOnHosts(run, variants) : run.measure(measurement);
     }
 
-    private VariantSet variants(final List<Variant> declared) {
+    private VariantSet variants(final List<PlannedVariant> declared) {
         if (!declared.isEmpty() && !options.against.isEmpty()) {
             throw new ExperimentException(
                     "against", "--against cannot be combined with variants: set 'build' or 'plugin' in one");
         }
-        final Variant ofJmh = ExperimentException.at(ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
+        final PlannedVariant jmhVariant = ExperimentException.at(ExperimentFile.JMH, () -> JmhArguments.parse(jmh))
                 .jvm();
-        if (!ofJmh.java().isEmpty() && !options.java.isEmpty()) {
+        if (!jmhVariant.java().isEmpty() && !options.java.isEmpty()) {
             throw new ExperimentException("java", "--java cannot be combined with JMH's -jvm: both select the JDK");
         }
-        final Variant shared =
-                ofJmh.inheriting(new Variant("", "", "", options.plugins, options.java, options.jvmArgs));
+        final PlannedVariant shared =
+                jmhVariant.inheriting(new PlannedVariant("", "", "", options.plugins, options.java, options.jvmArgs));
         final List<String> remaining = JmhArguments.withoutJvmOptions(jmh);
         jmh.clear();
         jmh.addAll(remaining);
@@ -182,10 +168,10 @@ abstract class MeasuringCommand implements Callable<Integer> {
             final String baseline,
             final boolean isSliced,
             final List<String> jmhArguments) {
-        final List<Variant> all = variants.all();
-        final List<String> plugged = variants.pluginTransports();
-        if (options.transports.isEmpty() && all.get(0).transport().isEmpty() && !plugged.isEmpty()) {
-            options.transports = new ArrayList<>(plugged);
+        final List<PlannedVariant> all = variants.all();
+        final List<String> pluginTransports = variants.pluginTransports();
+        if (options.transports.isEmpty() && all.get(0).transport().isEmpty() && !pluginTransports.isEmpty()) {
+            options.transports = new ArrayList<>(pluginTransports);
             if (!all.get(0).isNamed()) {
                 options.transports.add(0, DEFAULT_TRANSPORT);
             }
@@ -211,16 +197,16 @@ abstract class MeasuringCommand implements Callable<Integer> {
     private int runOnHosts(final PreparedRun run, final VariantSet variants) {
         final HostsRequest request = new HostsRequest(
                 options.hosts.names(),
-                options.hosts.isBySlurm(),
+                options.hosts.usesSrun(),
                 variants.files(),
                 variants.jvms(),
                 run.serverTransports(),
                 run.out());
-        return HostsRun.run(request, settings, run.redactedExperiment(), host -> {
+        return MultiHostRun.run(request, settings, run.redactedExperiment(), host -> {
             final List<String> command = new ArrayList<>(List.of(spec.name()));
             command.addAll(options.lock.arguments());
-            command.add(
-                    host.write("client.yaml", dispatched(variants.keys(host))).toString());
+            command.add(host.write("client.yaml", dispatchedYaml(variants.keys(host)))
+                    .toString());
             return command;
         });
     }
@@ -233,19 +219,19 @@ abstract class MeasuringCommand implements Callable<Integer> {
                 options.nodeCount(),
                 options.sbatch,
                 Objects.requireNonNull(options.seed),
-                Objects.requireNonNullElse(options.out, settings.runs())
+                Objects.requireNonNullElse(options.out, settings.runsDirectory())
                         .toAbsolutePath()
                         .resolve(RunFolder.name(Instant.now(), options.label)),
                 settings.home());
     }
 
-    private String stored(final VariantSet variants) {
+    private String storedYaml(final VariantSet variants) {
         return "# Repeat this run with: fizeau " + spec.name() + ' ' + RunFolder.EXPERIMENT + '\n'
                 + ExperimentFile.write(document(variants.keys()));
     }
 
     /** Returns the experiment for the process that measures on other hosts. */
-    private String dispatched(final Map<String, Object> variantKeys) {
+    private String dispatchedYaml(final Map<String, Object> variantKeys) {
         final Map<String, Object> document = document(variantKeys);
         DISPATCH_KEYS.forEach(document::remove);
         return ExperimentFile.write(document);

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.TransportSpec.SpecPart;
+import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.TransportConformance;
 import io.fizeau.core.transport.Layer;
@@ -33,15 +33,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Creates a Maven project with a transport or layer that works, to be changed into another one. */
+/** Creates a Maven project with a working transport or layer as a starting point. */
 @Command(
         name = "new",
         description = "Creates a Maven project with a small transport or layer that builds, passes the TCK"
                 + " and can be measured.",
         mixinStandardHelpOptions = true)
 final class NewCommand implements Callable<Integer> {
-    /** What a project is for. Its template's names are replaced by the user's. */
-    enum Kind {
+    /** The kind of project, which selects its template. */
+    enum ProjectKind {
         /** A transport. */
         TRANSPORT("plain-udp", Transport.class),
         /** A layer. */
@@ -50,7 +50,7 @@ final class NewCommand implements Callable<Integer> {
         private final String template;
         private final Class<?> service;
 
-        Kind(final String template, final Class<?> service) {
+        ProjectKind(final String template, final Class<?> service) {
             this.template = template;
             this.service = service;
         }
@@ -63,13 +63,13 @@ final class NewCommand implements Callable<Integer> {
     private final LaunchSettings settings;
 
     @Parameters(index = "0", paramLabel = "transport|layer", description = "what to create")
-    private Kind kind = Kind.TRANSPORT;
+    private ProjectKind kind = ProjectKind.TRANSPORT;
 
     @Parameters(index = "1", paramLabel = "NAME", description = "its name in spec strings, such as my-wire")
     private String name = "";
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "FOLDER", description = "where; default: ./NAME")
-    private @Nullable Path folder;
+    @Parameters(index = "2", arity = "0..1", paramLabel = "DIR", description = "the project directory; default: ./NAME")
+    private @Nullable Path directory;
 
     NewCommand(final LaunchSettings settings) {
         this.settings = settings;
@@ -77,15 +77,18 @@ final class NewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final String checked = new SpecPart(name, Map.of()).name();
+        final String validatedName = new SpecPart(name, Map.of()).name();
         final Transports transports = Transports.installed();
-        if (transports.transports().containsKey(checked) || transports.layers().containsKey(checked)) {
-            throw TransportException.badRequest("the name " + checked + " is taken: ./fizeau list shows all names");
+        if (transports.transports().containsKey(validatedName)
+                || transports.layers().containsKey(validatedName)) {
+            throw TransportException.badRequest(
+                    "the name " + validatedName + " is taken: ./fizeau list shows all names");
         }
-        final Path project =
-                (folder == null ? Path.of(checked) : folder).toAbsolutePath().normalize();
+        final Path project = (directory == null ? Path.of(validatedName) : directory)
+                .toAbsolutePath()
+                .normalize();
         if (Files.exists(project, LinkOption.NOFOLLOW_LINKS)) {
-            throw TransportException.badRequest(project + " exists already: choose another name or folder");
+            throw TransportException.badRequest(project + " already exists: choose another name or directory");
         }
         final String launcher = settings.home().resolve("fizeau").toString();
         try {
@@ -102,7 +105,7 @@ final class NewCommand implements Callable<Integer> {
         out.println("  cd " + project);
         out.println("  ./mvnw package");
         out.println("  " + launcher + " run --plugin . --transports "
-                + (kind == Kind.LAYER ? "tcp-nio,tcp-nio+" + checked : checked + ",tcp-nio"));
+                + (kind == ProjectKind.LAYER ? "tcp-nio,tcp-nio+" + validatedName : validatedName + ",tcp-nio"));
         return ExitStatus.OK;
     }
 
@@ -111,8 +114,8 @@ final class NewCommand implements Callable<Integer> {
                 .filter(word -> !word.isEmpty())
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
                 .collect(Collectors.joining());
-        final String templateType = kind == Kind.LAYER ? "PlainSum" : "PlainUdp";
-        try (Origin templates = Origin.of(NewCommand.class)) {
+        final String templateType = kind == ProjectKind.LAYER ? "PlainSum" : "PlainUdp";
+        try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path root = templates.root().resolve(TEMPLATES);
             for (final String part : List.of("common", kind.name().toLowerCase(Locale.ROOT))) {
                 for (final Path file : files(root.resolve(part), any -> true)) {
@@ -121,7 +124,7 @@ final class NewCommand implements Callable<Integer> {
                             .toString()
                             .replace(templateType, type)
                             .replace("gitignore", ".gitignore");
-                    final String text = versions(Files.readString(file), version)
+                    final String text = substituteVersions(Files.readString(file), version)
                             .replace(kind.template, name)
                             .replace(templateType, type)
                             .replace("@NAME@", name)
@@ -139,52 +142,53 @@ final class NewCommand implements Callable<Integer> {
     }
 
     /**
-     * Puts the interface and the kit where Maven finds them.
+     * Writes the SPI and TCK jars to a project-local Maven repository.
      *
-     * @return their version, which changes with their content, since Maven keeps copies by version.
+     * @return their version, which includes a content hash because Maven caches by version.
      */
     private static String writeRepository(final Path artifact) throws IOException {
         Files.createDirectories(artifact);
         final Path main = artifact.resolve("main.jar");
-        final Path kit = artifact.resolve("kit.jar");
+        final Path tckJar = artifact.resolve("kit.jar");
         final Path sources = artifact.resolve("sources.jar");
         final String tck = CORE + "/tck/";
         pack(Transport.class, CORE, main, file -> !file.contains(tck));
         pack(
                 TransportConformance.class,
                 CORE,
-                kit,
+                tckJar,
                 file -> file.contains(tck) && !file.matches(".*IT(\\$.*)?\\.class"));
         pack(NewCommand.class, TEMPLATES + "/sources", sources, file -> true);
-        final String version = BuildFacts.currentVersion()
+        final String version = BuildInfo.currentVersion()
                 .replace(
-                        "SNAPSHOT", (BuildFacts.sha256(main) + BuildFacts.sha256(kit)).replaceAll("(.{6}).{58}", "$1"));
-        final Path folder = Files.createDirectories(artifact.resolve(version));
+                        "SNAPSHOT",
+                        (BuildInfo.sha256(main) + BuildInfo.sha256(tckJar)).replaceAll("(.{6}).{58}", "$1"));
+        final Path directory = Files.createDirectories(artifact.resolve(version));
         final String file = "fizeau-core-" + version;
-        Files.move(main, folder.resolve(file + ".jar"));
-        Files.move(kit, folder.resolve(file + "-tck.jar"));
-        Files.move(sources, folder.resolve(file + "-sources.jar"));
-        try (Origin templates = Origin.of(NewCommand.class)) {
+        Files.move(main, directory.resolve(file + ".jar"));
+        Files.move(tckJar, directory.resolve(file + "-tck.jar"));
+        Files.move(sources, directory.resolve(file + "-sources.jar"));
+        try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path pom = templates.root().resolve(TEMPLATES).resolve("fizeau-core.pom");
-            write(folder.resolve(file + ".pom"), versions(Files.readString(pom), version));
+            write(directory.resolve(file + ".pom"), substituteVersions(Files.readString(pom), version));
         }
         return version;
     }
 
-    private static String versions(final String template, final String fizeau) {
-        return VERSION.matcher(template.replace("@VERSION@", fizeau))
-                .replaceAll(match -> Matcher.quoteReplacement(BuildFacts.currentVersionOf(match.group(1))));
+    private static String substituteVersions(final String template, final String fizeauVersion) {
+        return VERSION.matcher(template.replace("@VERSION@", fizeauVersion))
+                .replaceAll(match -> Matcher.quoteReplacement(BuildInfo.currentVersionOf(match.group(1))));
     }
 
-    /** Packs files of this program, the same bytes each time. */
+    /** Packs resources of this program into a reproducible jar. */
     private static void pack(
-            final Class<?> neighbour, final String folder, final Path jar, final Predicate<String> isMeant)
+            final Class<?> anchorClass, final String directory, final Path jar, final Predicate<String> filter)
             throws IOException {
-        try (Origin origin = Origin.of(neighbour);
+        try (ClassPathRoot origin = ClassPathRoot.of(anchorClass);
                 JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             final Path base =
-                    folder.equals(CORE) ? origin.root() : origin.root().resolve(folder);
-            for (final Path file : files(origin.root().resolve(folder), isMeant)) {
+                    directory.equals(CORE) ? origin.root() : origin.root().resolve(directory);
+            for (final Path file : files(origin.root().resolve(directory), filter)) {
                 final JarEntry entry = new JarEntry(base.relativize(file).toString());
                 entry.setTime(0);
                 out.putNextEntry(entry);
@@ -193,9 +197,9 @@ final class NewCommand implements Callable<Integer> {
         }
     }
 
-    private static List<Path> files(final Path folder, final Predicate<String> isMeant) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> Files.isRegularFile(file) && isMeant.test(file.toString()))
+    private static List<Path> files(final Path directory, final Predicate<String> filter) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> Files.isRegularFile(file) && filter.test(file.toString()))
                     .sorted()
                     .toList();
         }
@@ -206,15 +210,15 @@ final class NewCommand implements Callable<Integer> {
         Files.writeString(file, text, StandardCharsets.UTF_8);
     }
 
-    /** The jar or folder that a class came from, opened for reading. */
-    private record Origin(Path root, @Nullable FileSystem jar) implements AutoCloseable {
-        static Origin of(final Class<?> type) throws IOException {
-            final Path path = LaunchSettings.placeOf(type);
+    /** The jar or directory that a class was loaded from, opened for reading. */
+    private record ClassPathRoot(Path root, @Nullable FileSystem jar) implements AutoCloseable {
+        static ClassPathRoot of(final Class<?> type) throws IOException {
+            final Path path = LaunchSettings.codeLocation(type);
             if (Files.isDirectory(path)) {
-                return new Origin(path, null);
+                return new ClassPathRoot(path, null);
             }
             final FileSystem jar = FileSystems.newFileSystem(path);
-            return new Origin(jar.getPath("/"), jar);
+            return new ClassPathRoot(jar.getPath("/"), jar);
         }
 
         @Override

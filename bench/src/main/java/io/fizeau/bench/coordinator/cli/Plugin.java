@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.Row;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
@@ -32,17 +32,17 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 /**
  * A plug-in with transports, layers or suites. Immutable.
  *
- * @param path the absolute path of its jar, folder or Maven project, or its class path.
+ * @param path the absolute path of its jar, directory or Maven project, or its class path.
  * @param benchmarks its JMH benchmarks, by full name.
  */
 record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry> benchmarks) {
     private static final String MAVEN_GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
-    private static final long MAVEN_S = 300;
+    private static final long MAVEN_TIMEOUT_SECONDS = 300;
 
     /**
      * Locates a plug-in.
      *
-     * @param name a jar, a folder of jars or classes, a built Maven project, or a class path.
+     * @param name a jar, a directory of jars or classes, a built Maven project, or a class path.
      * @throws TransportException if it is missing, damaged, older than its sources, or provides nothing.
      */
     static Plugin find(final String name) {
@@ -60,21 +60,21 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
             hasProvider |= Files.isDirectory(entry)
                     ? Files.exists(entry.resolve(service(Transport.class)))
                             || Files.exists(entry.resolve(service(Layer.class)))
-                    : examine(root, entry);
+                    : providesService(root, entry);
             try {
                 benchmarks.putAll(isFizeauBuild(entry) ? Map.of() : BenchmarkEntries.of(entry));
             } catch (final IOException e) {
-                throw refuse(entry, "cannot be read: " + e.getMessage(), e);
+                throw invalidPlugin(entry, "cannot be read: " + e.getMessage(), e);
             }
         }
         if (!hasProvider && benchmarks.isEmpty()) {
-            throw refuse(
+            throw invalidPlugin(
                     root,
                     "provides no transport, layer or suite: it needs " + service(Transport.class) + ", .../"
                             + Layer.class.getSimpleName() + " or META-INF/BenchmarkList",
                     null);
         }
-        return new Plugin(PluginLoader.text(List.of(parts)), classPath, benchmarks);
+        return new Plugin(PluginLoader.toPropertyValue(List.of(parts)), classPath, benchmarks);
     }
 
     /** Returns whether a file is a {@code benchmarks.jar} of any version of Fizeau. */
@@ -87,7 +87,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         }
     }
 
-    /** Makes plug-ins those of this process and its children, and returns all transports and layers. */
+    /** Installs plug-ins for this process and its children, and returns all transports and layers. */
     static Transports install(final List<Plugin> plugins) {
         if (plugins.isEmpty()) {
             return Transports.installed();
@@ -108,13 +108,14 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         }
     }
 
-    /** Returns class paths in the syntax of {@link PluginLoader#text}. */
+    /** Returns class paths in the syntax of {@link PluginLoader#toPropertyValue}. */
     static String classPaths(final List<Plugin> plugins) {
-        return PluginLoader.text(plugins.stream().map(Plugin::classPath).toList());
+        return PluginLoader.toPropertyValue(
+                plugins.stream().map(Plugin::classPath).toList());
     }
 
     /** Returns whether a row uses one of its benchmarks, transports or layers. */
-    boolean isUsedBy(final Row row) {
+    boolean isUsedBy(final PlannedRow row) {
         if (benchmarks.containsKey(row.benchmark())) {
             return true;
         }
@@ -132,10 +133,11 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
 
     private static List<Path> classPath(final Path plugin) {
         if (!Files.exists(plugin)) {
-            throw refuse(plugin, "does not exist: name a jar, a folder of jars or a built Maven project", null);
+            throw invalidPlugin(
+                    plugin, "does not exist: name a jar, a directory of jars or a built Maven project", null);
         }
         if (Files.exists(plugin.resolve("pom.xml"))) {
-            return ofProject(plugin);
+            return projectClassPath(plugin);
         }
         if (!Files.isDirectory(plugin) || Files.isDirectory(plugin.resolve("META-INF"))) {
             final Path parent = Objects.requireNonNullElse(plugin.getParent(), plugin);
@@ -149,7 +151,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                     .sorted()
                     .toList();
         } catch (final IOException e) {
-            throw refuse(plugin, "cannot be read: " + e.getMessage(), e);
+            throw invalidPlugin(plugin, "cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -161,7 +163,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 .filter(source -> source.lastModified() > builtMs)
                 .findFirst()
                 .ifPresent(source -> {
-                    throw refuse(
+                    throw invalidPlugin(
                             project,
                             "is out of date: " + source.getName() + " changed after the build; run 'mvn package' there",
                             null);
@@ -174,38 +176,41 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                     .filter(file -> file.isFile() && !file.isHidden())
                     .max(Comparator.comparingLong(File::lastModified));
         } catch (final IOException e) {
-            throw refuse(root, "cannot be read: " + e.getMessage(), e);
+            throw invalidPlugin(root, "cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** Whether a jar brings a transport or layer. */
-    private static boolean examine(final Path plugin, final Path jar) {
+    /** Returns whether a jar provides a transport or layer. Rejects a conflicting Agrona version. */
+    private static boolean providesService(final Path plugin, final Path jar) {
         try (JarFile file = new JarFile(jar.toFile())) {
             if (file.getManifest() != null && file.getEntry("org/agrona/DirectBuffer.class") != null) {
                 final Attributes attributes = file.getManifest().getMainAttributes();
-                final String theirs = attributes.getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-                final String ours = BuildFacts.currentVersionOf("agrona");
+                final String pluginVersion = attributes.getValue(Attributes.Name.IMPLEMENTATION_VERSION);
+                final String sharedVersion = BuildInfo.currentVersionOf("agrona");
                 if ("Agrona".equals(attributes.getValue(Attributes.Name.IMPLEMENTATION_TITLE))
-                        && !ours.equals(theirs)) {
-                    throw refuse(
+                        && !sharedVersion.equals(pluginVersion)) {
+                    throw invalidPlugin(
                             plugin,
-                            "brings Agrona " + theirs + ", and all plug-ins share Agrona " + ours
-                                    + ": build it with that version, or leave " + jar.getFileName() + " out",
+                            "bundles Agrona " + pluginVersion + ", but all plug-ins share Agrona " + sharedVersion
+                                    + ": build it with that version, or remove " + jar.getFileName() + " from it",
                             null);
                 }
             }
             return file.getEntry(service(Transport.class)) != null || file.getEntry(service(Layer.class)) != null;
         } catch (final IOException e) {
-            throw refuse(jar, "is not a whole jar: " + e.getMessage(), e);
+            throw invalidPlugin(jar, "is not a valid jar: " + e.getMessage(), e);
         }
     }
 
-    /** The classes of a project and its libraries, which its build may have listed; else Maven is asked, once for each change of the pom. */
-    private static List<Path> ofProject(final Path project) {
+    /**
+     * Returns the class path of a Maven project. Runs Maven to list the dependencies if the cached list is missing or
+     * older than the POM.
+     */
+    private static List<Path> projectClassPath(final Path project) {
         final Path classes = project.resolve("target/classes");
         final Path libraries = project.resolve("target/fizeau.classpath");
         if (!Files.isDirectory(classes)) {
-            throw refuse(project, "is not built: run 'mvn package' there", null);
+            throw invalidPlugin(project, "is not built: run 'mvn package' there", null);
         }
         requireUpToDate(project, classes);
         try {
@@ -213,7 +218,7 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                     || Files.getLastModifiedTime(libraries)
                                     .compareTo(Files.getLastModifiedTime(project.resolve("pom.xml")))
                             < 0) {
-                askMaven(project, libraries);
+                resolveDependencies(project, libraries);
             }
             final List<Path> classPath = new ArrayList<>(List.of(classes));
             Stream.of(Files.readString(libraries).strip().split(File.pathSeparator))
@@ -222,15 +227,16 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                     .forEach(classPath::add);
             return classPath;
         } catch (final IOException e) {
-            throw refuse(project, "cannot be read: " + e.getMessage(), e);
+            throw invalidPlugin(project, "cannot be read: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
     }
 
-    private static void askMaven(final Path project, final Path libraries) throws IOException, InterruptedException {
+    private static void resolveDependencies(final Path project, final Path libraries)
+            throws IOException, InterruptedException {
         final String maven = Stream.of(project, LaunchSettings.fromSystem().home())
-                .map(folder -> folder.resolve("mvnw"))
+                .map(directory -> directory.resolve("mvnw"))
                 .filter(Files::isExecutable)
                 .map(Path::toString)
                 .findFirst()
@@ -244,12 +250,12 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
                 .redirectOutput(log.toFile())
                 .start();
         process.getOutputStream().close();
-        final boolean hasEnded = process.waitFor(MAVEN_S, TimeUnit.SECONDS);
-        if (!hasEnded) {
+        final boolean hasExited = process.waitFor(MAVEN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (!hasExited) {
             process.destroyForcibly();
         }
-        if (!hasEnded || process.exitValue() != 0) {
-            throw refuse(project, "has libraries that Maven cannot tell: see " + log, null);
+        if (!hasExited || process.exitValue() != 0) {
+            throw invalidPlugin(project, "has dependencies that Maven cannot resolve: see " + log, null);
         }
     }
 
@@ -257,7 +263,8 @@ record Plugin(String path, List<Path> classPath, Map<String, BenchmarkListEntry>
         return "META-INF/services/" + type.getName();
     }
 
-    private static TransportException refuse(final Path plugin, final String why, final @Nullable Throwable cause) {
-        return TransportException.badRequest("the plug-in " + plugin + ' ' + why, cause);
+    private static TransportException invalidPlugin(
+            final Path plugin, final String reason, final @Nullable Throwable cause) {
+        return TransportException.badRequest("the plug-in " + plugin + ' ' + reason, cause);
     }
 }

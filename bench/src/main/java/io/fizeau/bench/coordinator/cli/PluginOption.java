@@ -10,7 +10,7 @@ final class PluginOption {
     @Option(
             names = "--plugin",
             paramLabel = "PATH",
-            description = "your transport or layer: a jar, a folder of jars, or a built Maven project; repeatable")
+            description = "your transport or layer: a jar, a directory of jars, or a built Maven project; repeatable")
     private List<String> plugins = new ArrayList<>();
 
     /** Installs the plug-ins in this process, and returns all transports and layers. */

@@ -1,41 +1,43 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.common.settings.Keys;
+import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.UserIdentity;
-import io.fizeau.bench.coordinator.doctor.Examination;
-import io.fizeau.bench.coordinator.link.LinkDemand;
-import io.fizeau.bench.coordinator.link.LinkedRun;
+import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.bench.coordinator.doctor.Diagnostics;
+import io.fizeau.bench.coordinator.link.EmulatedRunLink;
+import io.fizeau.bench.coordinator.link.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.BenchmarkCatalog;
 import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.RunPlanner;
-import io.fizeau.bench.coordinator.plan.ServerPlace;
+import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.plan.Slicing;
-import io.fizeau.bench.coordinator.plan.Variant;
-import io.fizeau.bench.coordinator.progress.Progress;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
-import io.fizeau.bench.coordinator.runfolder.Manifest;
-import io.fizeau.bench.coordinator.runfolder.Manifest.FarManifest;
+import io.fizeau.bench.coordinator.progress.ProgressListener;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.Redaction;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunReports;
+import io.fizeau.bench.coordinator.runfolder.VariantEntry;
 import io.fizeau.bench.coordinator.runner.Deployment;
 import io.fizeau.bench.coordinator.runner.ForkJvm;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.Rounds.RunOutcome;
-import io.fizeau.bench.coordinator.runner.RunFacts;
-import io.fizeau.bench.coordinator.runner.RunFacts.Probes;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.HostProbes;
 import io.fizeau.bench.coordinator.runner.RunLink;
-import io.fizeau.bench.fork.fixture.ManyParams;
-import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
+import io.fizeau.bench.coordinator.runner.RunOutcome;
+import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
+import io.fizeau.bench.fork.fixture.MultiConnectionParams;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.SimulatedServersParams;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.core.host.HostManifest;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
@@ -44,14 +46,14 @@ import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Document.Fact;
+import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.transports.link.Link;
-import io.fizeau.transports.link.LinkControl;
+import io.fizeau.transports.link.LinkControlServer;
 import io.fizeau.transports.link.LinkKind;
-import io.fizeau.transports.link.namespace.Namespace;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -82,10 +84,10 @@ final class PreparedRun {
     private final Supplier<String> resolvedYaml;
     private final RunPlanner planner;
     private final RunPlan plan;
-    private final LinkDemand demand;
+    private final LinkRequirements demand;
     private final Optional<LinkKind> link;
     private final String serverManifest;
-    private final BuildFacts build;
+    private final BuildInfo build;
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
 
     /**
@@ -107,16 +109,16 @@ final class PreparedRun {
         this.planner = new RunPlanner(BenchmarkCatalog.installed(), variants::registry);
         this.plan = planner.plan(experiment);
         variants.checkUse(plan);
-        this.demand = new LinkDemand(plan.rows());
+        this.demand = new LinkRequirements(plan.rows());
         this.link = experiment.usesHosts()
                 ? Optional.empty()
                 : ExperimentException.at(options.link.isEmpty() ? "impair" : "link", () -> demand.choose(options.link));
         this.serverManifest = options.serverManifest.isEmpty()
                 ? ""
-                : ExperimentException.at("serverManifest", () -> FarManifest.read(Path.of(options.serverManifest)));
-        this.build = BuildFacts.read(settings.home());
+                : ExperimentException.at("serverManifest", () -> RemoteManifest.read(Path.of(options.serverManifest)));
+        this.build = BuildInfo.read(settings.home());
         RunFolder.check(out());
-        for (final Variant variant : plan.variants()) {
+        for (final PlannedVariant variant : plan.variants()) {
             final Transports registry = variants.registry(variant);
             plan.rows(variant)
                     .forEach(row -> ExperimentException.check(ExperimentFile.JMH, () -> checkParams(row, registry)));
@@ -127,22 +129,22 @@ final class PreparedRun {
         }
     }
 
-    private void checkParams(final Row row, final Transports registry) {
+    private void checkParams(final PlannedRow row, final Transports registry) {
         final Map<String, String> params = new HashMap<>(row.params());
         if (experiment.isRemote()) {
             // The client's host checks the CPUs and the limits on open files.
             params.keySet().removeAll(Set.of("clientCpu", "serverCpu"));
         } else {
-            ManyParams.check(params);
+            MultiConnectionParams.check(params);
         }
-        OpenLoopTrial.check(params, registry);
+        OpenLoopParams.check(params, registry);
         TrialSettings.check(params);
-        SimulatedServersParams.check(params);
+        SimulatedServersParams.validate(params);
     }
 
     /** Skips the variants whose revision is not built yet. */
     private void deploy() {
-        for (final Variant variant : plan.variants()) {
+        for (final PlannedVariant variant : plan.variants()) {
             if (!deployments.containsKey(variant.name())) {
                 variants.deploy(variant, plan, build).ifPresent(found -> deployments.put(variant.name(), found));
             }
@@ -159,7 +161,7 @@ final class PreparedRun {
 
     /** Returns the parent of the run folder. */
     Path out() {
-        return Objects.requireNonNullElse(options.out, settings.runs());
+        return Objects.requireNonNullElse(options.out, settings.runsDirectory());
     }
 
     /** Returns how the forks of each variant start, by its name. */
@@ -180,26 +182,26 @@ final class PreparedRun {
     }
 
     /** Opens the link and measures, in a child process if the link needs a network namespace. Returns the exit status. */
-    int measure(final MeasuringCommand.Measurement measurement) {
+    int measure(final MeasurementJob measurement) {
         deploy();
-        for (final Variant variant : plan.variants()) {
+        for (final PlannedVariant variant : plan.variants()) {
             final Transports registry = variants.registry(variant);
             plan.transports()
-                    .forEach(transport -> Keys.prepare(
+                    .forEach(transport -> KeyProvisioner.prepare(
                             registry, transport, settings.terminal().out()));
         }
-        if (link.isPresent() && link.get().needsNamespace() && !Namespace.isInside()) {
+        if (link.isPresent() && link.get().needsNamespace() && !NetworkNamespace.isInside()) {
             final List<String> arguments = new ArrayList<>(settings.commandLine());
             if (options.link.isEmpty()) {
                 arguments.addAll(1, List.of("--link", link.get().name()));
             }
             return Relaunch.inNamespace(arguments);
         }
-        return options.lock.holding(settings.terminal(), () -> {
-            try (Interruption interruption = new Interruption();
+        return options.lock.withLock(settings.terminal(), () -> {
+            try (GracefulShutdown interruption = new GracefulShutdown();
                     RunLink open = link.map(this::open).orElseGet(this::network)) {
-                introduce(measurement);
-                settings.terminal().out().println(Examination.expectation());
+                printSummary(measurement);
+                settings.terminal().out().println(Diagnostics.loadSummary());
                 return measurement.measure(open, interruption);
             }
         });
@@ -208,7 +210,8 @@ final class PreparedRun {
     private RunLink open(final LinkKind kind) {
         final Link opened = kind.open();
         try {
-            return new LinkedRun(demand, kind, opened, error -> System.err.println("fizeau: link error: " + error));
+            return new EmulatedRunLink(
+                    demand, kind, opened, error -> System.err.println("fizeau: link error: " + error));
         } catch (final RuntimeException | Error e) {
             opened.close();
             throw e;
@@ -218,22 +221,22 @@ final class PreparedRun {
     private RunLink network() {
         return options.network == null
                 ? RunLink.NONE
-                : new RunLink.NoLink(List.of("-D" + LinkControl.PROPERTY + '=' + options.network));
+                : new UnimpairedRunLink(List.of("-D" + LinkControlServer.PROPERTY + '=' + options.network));
     }
 
     /** Prints a measurement's description, the variants, and everything that the plan omits. */
-    void introduce(final MeasuringCommand.Measurement measurement) {
+    void printSummary(final MeasurementJob measurement) {
         final boolean hasBaseline = measurement.hasBaseline();
         final PrintStream out = settings.terminal().out();
         measurement.description().forEach(out::println);
         final String baseline =
                 plan.baseline().isEmpty() ? plan.variants().get(0).name() : plan.baseline();
-        for (final Variant variant : plan.variants()) {
+        for (final PlannedVariant variant : plan.variants()) {
             final String name = variant.isNamed()
                     ? "Variant " + variant.name()
                             + (hasBaseline && variant.name().equals(baseline) ? " (baseline)" : "")
                     : "Client and server";
-            if (!variant.equals(Variant.DEFAULT)) {
+            if (!variant.equals(PlannedVariant.DEFAULT)) {
                 out.println(name + ": " + describe(variant));
             }
         }
@@ -245,7 +248,7 @@ final class PreparedRun {
         if (!experiment.hasVariants() && !baseline.isEmpty()) {
             out.println("Baseline: " + baseline);
         }
-        Fact.byReason("Not measured", plan.skipped().entrySet().stream())
+        LabeledText.byReason("Not measured", plan.skipped().entrySet().stream())
                 .forEach(fact -> out.println(fact.name() + ": " + fact.text()));
         planner.partialOptions(experiment).forEach(line -> out.println("Note: " + line));
         deployments
@@ -253,8 +256,8 @@ final class PreparedRun {
                 .forEach(deployment -> deployment.warnings().forEach(line -> out.println("Warning: " + line)));
     }
 
-    private static String describe(final Variant variant) {
-        return Document.joined(
+    private static String describe(final PlannedVariant variant) {
+        return Document.joinNonEmpty(
                 ", ",
                 variant.transport(),
                 variant.build().isEmpty() ? "this build" : "build " + variant.build(),
@@ -268,21 +271,21 @@ final class PreparedRun {
         final PrintStream out = settings.terminal().out();
         final String hosts = options.slurmParts != null
                 ? options.slurmParts + " Slurm parts of " + options.nodeCount() + " nodes"
-                : String.join(", ", options.hosts.names()) + (options.hosts.isBySlurm() ? " by srun" : " by ssh");
+                : String.join(", ", options.hosts.names()) + (options.hosts.usesSrun() ? " by srun" : " by ssh");
         out.println("Server: "
                 + (experiment.isRemote()
                         ? "a process; hosts: " + hosts
                         : experiment.server().text())
                 + (serverManifest.isEmpty()
                         ? ""
-                        : " on " + ControlCharacters.escaped(FarManifest.hostName(serverManifest))));
+                        : " on " + ControlCharacters.escape(RemoteManifest.hostName(serverManifest))));
         link.ifPresent(kind -> out.println("Link emulator: " + kind.name()));
         deployments.forEach((name, deployment) -> {
             final String benchmark = plan.rows(deployment.variant()).get(0).benchmark();
             final List<String> chosen = deployment.launch().jvmArgs(benchmark).stream()
                     .filter(option -> !option.startsWith("--") && !option.startsWith("-XX:CompileCommand="))
                     .toList();
-            out.println(Document.joined(" ", "JVM", name) + ": "
+            out.println(Document.joinNonEmpty(" ", "JVM", name) + ": "
                     + deployment.launch().java(benchmark) + ' ' + String.join(" ", chosen));
         });
         out.println("Conformance tests: "
@@ -290,22 +293,23 @@ final class PreparedRun {
         out.println(
                 "Run folder: " + out().resolve("TIME-" + options.label) + (options.isRedacting ? ", redacted" : ""));
         plan.rows().stream()
-                .map(row -> "Each fork of " + Suites.plannedAs(row.benchmark()).label() + ": "
-                        + Optional.ofNullable(plan.slices().sliced().get(row))
-                                .map(Slicing::describe)
-                                .orElseGet(() -> experiment
-                                        .jmh()
-                                        .describe(experiment.profile(), Suites.plannedAs(row.benchmark()))))
+                .map(row ->
+                        "Each fork of " + Suites.forPlanning(row.benchmark()).label() + ": "
+                                + Optional.ofNullable(plan.slices().sliced().get(row))
+                                        .map(Slicing::describe)
+                                        .orElseGet(() -> experiment
+                                                .jmh()
+                                                .describe(experiment.profile(), Suites.forPlanning(row.benchmark()))))
                 .distinct()
                 .forEach(out::println);
         out.println("Rows:");
-        for (final Row row : plan.rows()) {
+        for (final PlannedRow row : plan.rows()) {
             out.println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
         }
     }
 
     /** Returns a rounded duration in seconds or minutes. */
-    static String rounded(final Duration time) {
+    static String formatRounded(final Duration time) {
         final long seconds = time.toSeconds();
         return seconds < MAX_SECONDS_SHOWN ? seconds + " s" : (seconds + 30) / 60 + " min";
     }
@@ -315,16 +319,16 @@ final class PreparedRun {
      *
      * @param profile the manifest's name for the kind of run.
      */
-    RunFacts metadata(final String profile, final Progress progress, final Interruption interruption) {
+    RunMetadata metadata(final String profile, final ProgressListener progress, final GracefulShutdown interruption) {
         final Instant startedAt = Instant.now();
-        final List<Manifest.VariantEntry> entries = new ArrayList<>();
-        final Map<String, Manifest.TransportEntry> transports = new LinkedHashMap<>();
-        for (final Variant variant : plan.variants()) {
+        final List<VariantEntry> entries = new ArrayList<>();
+        final Map<String, MeasuredTransportEntry> transports = new LinkedHashMap<>();
+        for (final PlannedVariant variant : plan.variants()) {
             final Deployment deployment = Objects.requireNonNull(deployments.get(variant.name()));
-            final List<Manifest.TransportEntry> own =
-                    deployment.transports(settings.cache().resolve("kit"), options.skipsTck, progress, interruption);
+            final List<MeasuredTransportEntry> own = deployment.transports(
+                    settings.cacheDirectory().resolve("tck"), options.skipsTck, progress, interruption);
             own.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
-            entries.add(new Manifest.VariantEntry(
+            entries.add(new VariantEntry(
                     variant.name(),
                     variant.transport().isEmpty()
                             ? ""
@@ -339,14 +343,14 @@ final class PreparedRun {
                     own));
         }
         progress.onStep("probing the clock and the machine");
-        final Probes probes = new Probes(experiment.server().hosts());
+        final HostProbes probes = new HostProbes(experiment.server().hosts());
         probes.runBefore();
-        return new RunFacts(
+        return new RunMetadata(
                 options.label,
                 startedAt,
                 profile,
                 isLoopback() ? "LOOPBACK" : "NETWORK",
-                demand.over(link),
+                demand.describe(link),
                 options.network == null
                         ? settings.commandLine()
                         : List.of(settings.commandLine().get(0), RunFolder.EXPERIMENT),
@@ -357,16 +361,17 @@ final class PreparedRun {
                 experiment.hasVariants() ? entries : List.of());
     }
 
-    /** Two names for one host are no network. */
+    /** Returns whether client and server share a host, even if it has two names. */
     private boolean isLoopback() {
         final List<String> hosts = experiment.server().hosts();
         return hosts.isEmpty()
                 ? experiment.server().isOnThisHost()
-                : FarManifest.fact(hosts.get(0), "/address").equals(FarManifest.fact(hosts.get(1), "/address"));
+                : RemoteManifest.valueAt(hosts.get(0), "/address")
+                        .equals(RemoteManifest.valueAt(hosts.get(1), "/address"));
     }
 
     /** Creates the run folder, with the resolved experiment in it. */
-    RunFolder createFolder(final RunFacts metadata) {
+    RunFolder createFolder(final RunMetadata metadata) {
         final RunFolder folder = RunFolder.create(out(), metadata.startedAt(), options.label, redaction());
         try {
             folder.writeExperiment(options.origin == null ? resolvedYaml.get() : Files.readString(options.origin));
@@ -374,14 +379,14 @@ final class PreparedRun {
             throw new UncheckedIOException("cannot read " + options.origin + ": " + e.getMessage(), e);
         }
         if (!serverManifest.isEmpty()) {
-            folder.writeFarManifest(serverManifest);
+            folder.writeRemoteManifest(serverManifest);
         }
         return folder;
     }
 
     /** Returns the resolved experiment as a run folder stores it. */
     String redactedExperiment() {
-        return redaction().text(resolvedYaml.get());
+        return redaction().input(resolvedYaml.get());
     }
 
     private Redaction redaction() {
@@ -402,7 +407,7 @@ final class PreparedRun {
      */
     static Redaction redaction(
             final List<String> hostNames,
-            final ServerPlace server,
+            final ServerLocation server,
             final String serverManifest,
             final UserIdentity user) {
         final List<String> names = new ArrayList<>(hostNames);
@@ -411,8 +416,8 @@ final class PreparedRun {
         Stream.concat(server.hosts().stream(), Stream.of(serverManifest))
                 .filter(manifest -> !manifest.isEmpty())
                 .forEach(manifest -> {
-                    names.addAll(FarManifest.namesAndAddresses(manifest));
-                    users.add(FarManifest.user(manifest));
+                    names.addAll(RemoteManifest.namesAndAddresses(manifest));
+                    users.add(RemoteManifest.user(manifest));
                 });
         // Each name also occurs without its domain; an IP address has none.
         names.addAll(names.stream()
@@ -427,7 +432,7 @@ final class PreparedRun {
      *
      * @param verdict returns the exit status for the results of a complete run without failed forks.
      */
-    int conclude(
+    int reportResults(
             final Path folder,
             final RunOutcome outcome,
             final ComparisonOptions comparison,
@@ -436,7 +441,7 @@ final class PreparedRun {
         Optional<RunResults> results = Optional.empty();
         try {
             final RunResults read = RunResults.read(folder, comparison);
-            out.println(read.firstScreen());
+            out.println(read.summaryText());
             results = Optional.of(read);
         } catch (final ResultsException e) {
             out.println(e.getMessage());
@@ -453,7 +458,7 @@ final class PreparedRun {
     /** Returns the exit status of a run, regardless of its results. */
     static int status(final RunOutcome outcome) {
         if (!outcome.isComplete()) {
-            return outcome.unwritable().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.UNWRITABLE;
+            return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.UNWRITABLE;
         }
         return outcome.failedForks() > 0 ? ExitStatus.FAILED : ExitStatus.OK;
     }

@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.BenchProperties;
-import io.fizeau.bench.coordinator.runner.Guardian;
+import io.fizeau.bench.coordinator.runner.ProcessReaper;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
-import io.fizeau.transports.link.namespace.Namespace;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,15 +23,17 @@ final class Relaunch {
 
     /** Runs it in a new network namespace. */
     static int inNamespace(final List<String> arguments) {
-        final Process child = Namespace.start(builder(BenchProperties.read().classPath(), arguments));
-        return await(child, () -> Namespace.end(child, EXIT_TIMEOUT));
+        final Process child =
+                NetworkNamespace.start(builder(BenchProperties.read().classPath(), arguments));
+        return await(child, () -> NetworkNamespace.terminate(child, EXIT_TIMEOUT));
     }
 
     /** Runs it with more class path entries, because JMH finds benchmarks only there. */
     static int withClassPath(final List<Path> entries, final List<String> arguments) {
-        final String classPath =
-                BenchProperties.read().classPath() + File.pathSeparator + PluginLoader.text(List.of(entries));
-        try (Guardian guardian = new Guardian()) {
+        final String classPath = BenchProperties.read().classPath()
+                + File.pathSeparator
+                + PluginLoader.toPropertyValue(List.of(entries));
+        try (ProcessReaper guardian = new ProcessReaper()) {
             final Process child = builder(classPath, arguments).start();
             guardian.guard(List.of(child.toHandle()));
             return await(child, () -> {

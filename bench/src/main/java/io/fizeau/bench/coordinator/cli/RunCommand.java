@@ -5,13 +5,13 @@ import io.fizeau.bench.coordinator.plan.Experiment;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.progress.Progress;
+import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.Rounds;
-import io.fizeau.bench.coordinator.runner.Rounds.RunOutcome;
-import io.fizeau.bench.coordinator.runner.RunFacts;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.RoundRunner;
 import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
+import io.fizeau.bench.coordinator.runner.RunOutcome;
 import io.fizeau.bench.coordinator.runner.SequentialStop;
 import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -20,11 +20,12 @@ import io.fizeau.core.transport.Layer;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.compare.Gate;
-import io.fizeau.results.compare.SequentialRule;
+import io.fizeau.results.compare.GateOutcome;
+import io.fizeau.results.compare.RegressionGate;
+import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.suite.Suite;
 import io.fizeau.results.suite.Suites;
 import io.fizeau.transports.consensus.ReplicationLayer;
@@ -40,7 +41,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.annotations.Measurement;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -149,7 +149,7 @@ final class RunCommand extends MeasuringCommand {
                     "record each message of udp, arq-* and clusters for 'fizeau show --trace'; up to 64 MiB per fork")
     private boolean isTracing;
 
-    private boolean isSequential; // by experiment
+    private boolean isSequential; // set by experiment()
 
     RunCommand(final LaunchSettings settings) {
         super(settings);
@@ -193,7 +193,8 @@ final class RunCommand extends MeasuringCommand {
         if (suites.isEmpty()) {
             suites = defaultSuites(variants, isSelfTest);
         }
-        // A Slurm part does not know that it is one, and would stop sequentially without a number.
+        // A Slurm part does not know that it is one, and would use sequential stopping without a fixed number of
+        // rounds.
         if (rounds == null && !isSequential && (isGate || variants.all().get(0).isNamed())) {
             rounds = profile.rounds();
         }
@@ -208,7 +209,7 @@ final class RunCommand extends MeasuringCommand {
                 jmhArguments);
     }
 
-    /** The delays at the ends of each slice are more than 0.1% of the messages. */
+    /** Returns whether a metric beyond p99 is compared. Slice boundaries delay more than 0.1% of the messages. */
     private boolean comparesDeepTail() {
         return metrics.stream().anyMatch(id -> id.matches("(.*:)?(p99\\.9+|max)"));
     }
@@ -226,7 +227,7 @@ final class RunCommand extends MeasuringCommand {
     }
 
     @Override
-    Measurement measurement(final PreparedRun run) {
+    MeasurementJob measurement(final PreparedRun run) {
         final RunPlan plan = run.plan();
         requireComparison(!precision.isEmpty(), "precision", "--precision", plan);
         requireComparison(isGate, "failOnRegression", "--fail-on-regression", plan);
@@ -251,18 +252,18 @@ final class RunCommand extends MeasuringCommand {
         if (isTracing && plan.transports().stream().noneMatch(RunCommand::writesTraces)) {
             throw new ExperimentException("trace", "--trace has no effect: only udp, arq-* and clusters write traces");
         }
-        final SequentialRule rule = new SequentialRule(
+        final SequentialStoppingRule rule = new SequentialStoppingRule(
                 precision.isEmpty()
                         ? 0
                         : ExperimentException.at(
-                                "precision", () -> Quantities.parseFraction("--precision", precision, 0.1, 100)),
+                                "precision", () -> OptionValues.parseFraction("--precision", precision, 0.1, 100)),
                 comparison,
                 isGate);
         final Duration limit = timeLimit.isEmpty()
                 ? run.experiment().profile().timeLimit()
                 : ExperimentException.at(
-                        "timeLimit", () -> Quantities.parseTime("--time-limit", timeLimit, MAX_TIME_LIMIT));
-        return new Measurement() {
+                        "timeLimit", () -> OptionValues.parseDuration("--time-limit", timeLimit, MAX_TIME_LIMIT));
+        return new MeasurementJob() {
             @Override
             public List<String> description() {
                 return describe(run, limit);
@@ -274,7 +275,7 @@ final class RunCommand extends MeasuringCommand {
             }
 
             @Override
-            public int measure(final RunLink link, final Interruption interruption) {
+            public int measure(final RunLink link, final GracefulShutdown interruption) {
                 return RunCommand.this.measure(
                         run,
                         isSequential ? Optional.of(new SequentialStop(rule, limit)) : Optional.empty(),
@@ -299,7 +300,7 @@ final class RunCommand extends MeasuringCommand {
         // Every selected suite must have one, or the gate would not cover it.
         final Set<String> known = new LinkedHashSet<>();
         for (final Suite suite : plan.rows().stream()
-                .map(row -> Suites.plannedAs(row.benchmark()))
+                .map(row -> Suites.forPlanning(row.benchmark()))
                 .distinct()
                 .toList()) {
             final List<String> ids = suite.comparableMetrics();
@@ -322,7 +323,7 @@ final class RunCommand extends MeasuringCommand {
                 threshold.isEmpty()
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(ExperimentException.at(
-                                "threshold", () -> Quantities.parseFraction("--threshold", threshold, 0.1, 100))));
+                                "threshold", () -> OptionValues.parseFraction("--threshold", threshold, 0.1, 100))));
     }
 
     private static boolean writesTraces(final ConfiguredTransport transport) {
@@ -342,7 +343,7 @@ final class RunCommand extends MeasuringCommand {
 
     private List<String> describe(final PreparedRun run, final Duration limit) {
         final RunPlan plan = run.plan();
-        final String checks = Document.joined(
+        final String checks = Document.joinNonEmpty(
                 "; ",
                 isTracing ? "message traces" : "",
                 metrics.isEmpty() ? "" : "metrics " + String.join(", ", metrics),
@@ -350,14 +351,16 @@ final class RunCommand extends MeasuringCommand {
                 isGate ? "regression gate" + (allowsUndecided ? " (undecided allowed)" : "") : "",
                 isStrict ? "invalid rows fail the run" : "");
         final String size = "Profile " + run.experiment().profile().label() + ": "
-                + Figures.counted(plan.rows().size(), "row") + ", " + Figures.counted(plan.rounds(), "round") + ", "
-                + Figures.counted(plan.forkCount(), "fork") + ", about " + PreparedRun.rounded(plan.estimate())
+                + NumberFormats.pluralize(plan.rows().size(), "row") + ", "
+                + NumberFormats.pluralize(plan.rounds(), "round") + ", "
+                + NumberFormats.pluralize(plan.forkCount(), "fork") + ", about "
+                + PreparedRun.formatRounded(plan.estimate())
                 + "; seed " + plan.seed();
         final String stopping = isSequential
                 ? "; more rounds until " + (precision.isEmpty() ? "a verdict" : "a precision of " + precision)
                         + (limit.compareTo(plan.estimate()) < 0
                                 ? ", but the first " + plan.rounds() + " rounds already exceed --time-limit"
-                                : ", for at most " + PreparedRun.rounded(limit))
+                                : ", for at most " + PreparedRun.formatRounded(limit))
                 : "";
         final String method = "Method: " + plan.slices().description()
                 + (isUnsliced ? " (--no-slices)" : comparesDeepTail() ? " (--metric beyond p99)" : "") + stopping;
@@ -369,30 +372,30 @@ final class RunCommand extends MeasuringCommand {
             final Optional<SequentialStop> sequential,
             final ComparisonOptions comparison,
             final RunLink link,
-            final Interruption interruption) {
+            final GracefulShutdown interruption) {
         final Experiment experiment = run.experiment();
         final RunFolder folder;
         final RunOutcome outcome;
-        try (Progress progress = Progress.of(settings.terminal(), run.plan())) {
-            final RunFacts metadata = run.metadata(experiment.profile().label(), progress, interruption);
+        try (ProgressListener progress = ProgressListener.of(settings.terminal(), run.plan())) {
+            final RunMetadata metadata = run.metadata(experiment.profile().label(), progress, interruption);
             if (interruption.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
             folder = run.createFolder(metadata);
             if (isTracing) {
-                folder.keepTraces();
+                folder.enableTraces();
             }
-            outcome = new Rounds(run.plan(), experiment.profile(), experiment.jmh(), link, progress, interruption)
+            outcome = new RoundRunner(run.plan(), experiment.profile(), experiment.jmh(), link, progress, interruption)
                     .run(folder, metadata, run.launches(), sequential, (row, result) -> {});
         }
-        return run.conclude(folder.path(), outcome, comparison, this::status);
+        return run.reportResults(folder.path(), outcome, comparison, this::status);
     }
 
     private int status(final RunResults results) {
         if (isGate) {
-            final Gate gate = allowsUndecided ? results.gate().allowingUndecided() : results.gate();
+            final RegressionGate gate = allowsUndecided ? results.gate().allowingUndecided() : results.gate();
             gate.lines().forEach(settings.terminal().out()::println);
-            if (gate.outcome() != Gate.Outcome.PASSED) {
+            if (gate.outcome() != GateOutcome.PASSED) {
                 return ExitStatus.of(gate);
             }
         }

@@ -1,24 +1,24 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
-import io.fizeau.bench.coordinator.runfolder.Manifest;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.RunFacts;
-import io.fizeau.bench.coordinator.runner.RunFacts.Probes;
+import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.HostProbes;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.TransportEntries;
-import io.fizeau.bench.coordinator.selftest.Outcome;
-import io.fizeau.bench.coordinator.selftest.Report;
 import io.fizeau.bench.coordinator.selftest.SelfTest;
+import io.fizeau.bench.coordinator.selftest.SelfTestExecutor;
+import io.fizeau.bench.coordinator.selftest.SelfTestOutcome;
+import io.fizeau.bench.coordinator.selftest.SelfTestProgress;
+import io.fizeau.bench.coordinator.selftest.SelfTestReport;
 import io.fizeau.bench.coordinator.selftest.SelfTestRunner;
 import io.fizeau.bench.coordinator.selftest.SelfTests;
-import io.fizeau.bench.coordinator.selftest.Verification;
-import io.fizeau.bench.coordinator.selftest.Verification.VerificationProgress;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.HostManifest;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.cli.ExitStatus;
 import java.lang.management.ManagementFactory;
@@ -40,8 +40,8 @@ import picocli.CommandLine.Option;
 final class SelfTestOptions {
     private static final String NAME = "self-test";
 
-    /** How outcomes are written. */
-    enum Format {
+    /** The output format. */
+    enum SelfTestFormat {
         TEXT,
         JSON
     }
@@ -79,7 +79,7 @@ final class SelfTestOptions {
             defaultValue = "text",
             paramLabel = "FORMAT",
             description = "with --self-test: text or json; default: ${DEFAULT-VALUE}")
-    private Format format = Format.TEXT;
+    private SelfTestFormat format = SelfTestFormat.TEXT;
 
     @Option(
             names = "--out",
@@ -100,30 +100,31 @@ final class SelfTestOptions {
             throw TransportException.badRequest("--cases cannot be combined with --only");
         }
         final List<SelfTest> experiments = cases.isEmpty() ? SelfTests.named(only) : SelfTests.stallCorrection(cases);
-        RunFolder.check(runs());
-        return lock.holding(progressTerminal(), () -> {
-            try (Interruption interruption = new Interruption()) {
+        RunFolder.check(runsDirectory());
+        return lock.withLock(progressTerminal(), () -> {
+            try (GracefulShutdown interruption = new GracefulShutdown()) {
                 return verify(experiments, interruption);
             }
         });
     }
 
-    private int verify(final List<SelfTest> experiments, final Interruption interruption) {
+    private int verify(final List<SelfTest> experiments, final GracefulShutdown interruption) {
         final Terminal terminal = settings.terminal();
         final Terminal progressTerminal = progressTerminal();
         final Map<String, String> machine = new LinkedHashMap<>();
-        machine.put("build", BuildFacts.read(settings.home()).gitCommit());
+        machine.put("build", BuildInfo.read(settings.home()).gitCommit());
         machine.put("java", Runtime.version().toString());
-        machine.put("processors", CpuAffinity.allowed().toString());
+        machine.put("cpus", CpuAffinity.allowed().toString());
         machine.put("load average before", loadAverage());
-        final List<Outcome> outcomes;
-        try (VerificationProgress progress = new VerificationProgress(progressTerminal, System::nanoTime)) {
-            final SelfTestRunner runner = new SelfTestRunner(runs(), facts(), progress, interruption);
-            outcomes = new Verification(experiments, runner, progress).run();
+        final List<SelfTestOutcome> outcomes;
+        try (SelfTestProgress progress = new SelfTestProgress(progressTerminal, System::nanoTime)) {
+            final SelfTestRunner runner =
+                    new SelfTestRunner(runsDirectory(), metadataFactory(), progress, interruption);
+            outcomes = new SelfTestExecutor(experiments, runner, progress).run();
         }
         machine.put("load average after", loadAverage());
-        final Report report = new Report(machine, outcomes);
-        terminal.out().print(format == Format.JSON ? report.json() : report.text());
+        final SelfTestReport report = new SelfTestReport(machine, outcomes);
+        terminal.out().print(format == SelfTestFormat.JSON ? report.json() : report.text());
         if (interruption.isRequested()) {
             progressTerminal.out().println("INCOMPLETE: interrupted.");
             return ExitStatus.INTERRUPTED;
@@ -131,21 +132,21 @@ final class SelfTestOptions {
         return report.isOk() ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
-    private Path runs() {
-        return out == null ? settings.cache().resolve(NAME) : out;
+    private Path runsDirectory() {
+        return out == null ? settings.cacheDirectory().resolve(NAME) : out;
     }
 
     /** Returns the terminal for progress lines, which must not mix with JSON on standard output. */
     private Terminal progressTerminal() {
         final Terminal terminal = settings.terminal();
-        return format == Format.JSON ? new Terminal(System.err, false, terminal.columns()) : terminal;
+        return format == SelfTestFormat.JSON ? new Terminal(System.err, false, terminal.columns()) : terminal;
     }
 
-    /** What the manifests say beside the forks; the machine is described once for all. */
-    private BiFunction<String, List<ConfiguredTransport>, RunFacts> facts() {
-        final BuildFacts build = BuildFacts.read(settings.home());
+    /** Returns a factory of run metadata. The build and host are read only once. */
+    private BiFunction<String, List<ConfiguredTransport>, RunMetadata> metadataFactory() {
+        final BuildInfo build = BuildInfo.read(settings.home());
         final Map<String, String> host = HostManifest.read();
-        return (label, transports) -> new RunFacts(
+        return (label, transports) -> new RunMetadata(
                 label,
                 Instant.now(),
                 NAME,
@@ -154,14 +155,13 @@ final class SelfTestOptions {
                 settings.commandLine(),
                 build,
                 host,
-                TransportEntries.of(
-                        transports, transport -> Manifest.Kit.notRun("the self-test checks only the harness")),
-                new Probes(),
+                TransportEntries.of(transports, transport -> TckEntry.notRun("the self-test checks only the harness")),
+                new HostProbes(),
                 List.of());
     }
 
     private static String loadAverage() {
         final double average = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
-        return average < 0 ? "unavailable: this system tells none" : String.format(Locale.ROOT, "%.2f", average);
+        return average < 0 ? "unavailable: not reported by this system" : String.format(Locale.ROOT, "%.2f", average);
     }
 }

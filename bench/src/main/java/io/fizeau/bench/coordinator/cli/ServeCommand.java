@@ -3,10 +3,10 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.common.settings.Keys;
+import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
-import io.fizeau.bench.coordinator.runfolder.Manifest.FarManifest;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.server.ServerSettings;
 import io.fizeau.bench.server.ServerThread;
 import io.fizeau.bench.server.Watchdog;
@@ -31,20 +31,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The server end, for a client elsewhere. */
+/** The {@code serve} command, which runs a standalone server for a remote client. */
 @Command(
         name = "serve",
-        description = "Runs the server for a client elsewhere: fizeau run --server ADDRESS --transports SPEC.",
-        footer = "Listens on this host only unless --bind says otherwise: whoever reaches the address can use the"
-                + " server.",
+        description = "Runs a server for a remote client: fizeau run --server ADDRESS --transports SPEC.",
+        footer =
+                "Listens on loopback unless --bind is given. Anyone who can reach the address can use the" + " server.",
         mixinStandardHelpOptions = true)
 final class ServeCommand implements Callable<Integer> {
-    private static final Duration LONGEST = Duration.ofDays(30);
-    /** For clients that still read; shorter than the time that a stop has. */
-    private static final Duration DRAIN = Duration.ofSeconds(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(30);
+    /** The drain time for clients that are still reading; shorter than the shutdown timeout. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final long MOST_STOP_MS = 8_000;
-    private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STOP_TIMEOUT_MS = 8_000;
+    private static final long HEAP_CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final PrintStream out;
     private final Path home;
@@ -53,33 +53,32 @@ final class ServeCommand implements Callable<Integer> {
             names = "--transport",
             required = true,
             paramLabel = "SPEC",
-            description = "the transport, the same as the client's")
+            description = "the transport; must match the client's")
     private String spec = "";
 
     @Option(
             names = "--bind",
             paramLabel = "ADDRESS",
-            description = "such as 192.0.2.1:4000; default: a free one on this host only")
+            description = "the listen address, such as 192.0.2.1:4000; default: a free loopback address")
     private @Nullable String bind;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description = "such as 90s, 10m or 2h; default: until it is interrupted")
+            description = "how long to serve, such as 90s, 10m or 2h; default: until interrupted")
     private @Nullable String time;
 
     @Option(
             names = "--cpu",
             defaultValue = CpuPlacement.AUTO,
             paramLabel = "N",
-            description = "the serving thread's processor: auto, none or a number; default: ${DEFAULT-VALUE}")
+            description = "the CPU of the server thread: auto, none or a number; default: ${DEFAULT-VALUE}")
     private String cpu = CpuPlacement.AUTO;
 
     @Option(
             names = "--manifest",
             paramLabel = "FILE",
-            description =
-                    "write what is to be known of this host and JVM, for 'fizeau run --server-manifest' at the client")
+            description = "write the metadata of this host and JVM, for 'fizeau run --server-manifest' on the client")
     private @Nullable Path manifest;
 
     @Mixin
@@ -92,91 +91,95 @@ final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final Duration duration = time == null ? LONGEST : Quantities.parseTime("--for", time, LONGEST);
+        final Duration duration = time == null ? MAX_DURATION : OptionValues.parseDuration("--for", time, MAX_DURATION);
         final Transports registry = options.transports();
         final ConfiguredTransport transport = registry.resolve(spec);
         if (!transport.guarantees().has(Guarantee.CROSSES_PROCESSES)) {
             throw TransportException.badRequest(
-                    "--transport " + spec + " does not leave its process: it cannot be served");
+                    "--transport " + spec + " is an in-process transport and cannot be served");
         }
         final Address address = bind == null ? transport.loopbackAddress() : Address.parse(bind);
-        Keys.prepare(registry, transport, out)
+        KeyProvisioner.prepare(registry, transport, out)
                 .forEach(keys -> out.println("Clients on other hosts need a copy of " + keys + " (scp -pr)."));
         if (manifest != null) {
-            FarManifest.write(manifest, spec, BuildFacts.read(home));
+            RemoteManifest.write(manifest, spec, BuildInfo.read(home));
         }
-        final CpuSet allowed = CpuAffinity.allowed();
-        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, allowed);
-        final CountDownLatch told = new CountDownLatch(1);
+        final CpuSet allowedCpus = CpuAffinity.allowed();
+        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, allowedCpus);
+        final CountDownLatch stopRequested = new CountDownLatch(1);
         final CountDownLatch closed = new CountDownLatch(1);
         final AtomicReference<@Nullable String> failure = new AtomicReference<>();
-        final Watchdog watchdog = new Watchdog(MOST_STOP_MS);
-        final ErrorLines errors = new ErrorLines(System.err, System::nanoTime);
+        final Watchdog watchdog = new Watchdog(STOP_TIMEOUT_MS);
+        final RateLimitedErrorPrinter errors = new RateLimitedErrorPrinter(System.err, System::nanoTime);
         try (ServerThread server = new ServerThread(
                 transport,
                 address,
-                ServerSettings.measuring(
+                ServerSettings.forMeasurement(
                                 placement.server(),
-                                allowed,
+                                allowedCpus,
                                 ServerSettings.preferredIdle(
                                         transport, transport.settings().get(CommonOptions.SENDS)))
-                        .withSpareCpus(placement.serverSpare(allowed)),
+                        .withSpareCpus(placement.serverSpareCpus(allowedCpus)),
                 errors,
-                why -> {
-                    failure.compareAndSet(null, why);
-                    watchdog.begin();
-                    told.countDown();
+                reason -> {
+                    failure.compareAndSet(null, reason);
+                    watchdog.arm();
+                    stopRequested.countDown();
                 })) {
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
                             () -> {
-                                watchdog.begin();
-                                stop(told, closed);
+                                watchdog.arm();
+                                stop(stopRequested, closed);
                             },
                             "fizeau-stop"));
             out.println("Serving " + spec + " at " + server.address().text()
                     + (placement.server().isPresent()
-                            ? " on processor " + placement.server().getAsInt()
+                            ? " on CPU " + placement.server().getAsInt()
                             : "")
                     + ", stop with Ctrl-C.");
             out.println(
                     transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES)
                             ? "Client: fizeau run --transports '" + spec + "' --server '"
                                     + server.address().text() + '\''
-                            : "Client: any program that connects there; whatever it sends comes back.");
-            final boolean isToldToStop = await(told, duration);
-            if (!isToldToStop) {
+                            : "Client: any program that connects to this address; everything it sends is echoed.");
+            final boolean isStopRequested = await(stopRequested, duration);
+            if (!isStopRequested) {
                 out.println("Stopped after " + time);
             }
             if (failure.get() != null) {
-                System.err.println("The server cannot go on and ends: " + failure.get());
+                System.err.println("The server failed: " + failure.get());
                 return ExitStatus.FAILED;
             }
-            server.drain(DRAIN);
+            server.drain(DRAIN_TIMEOUT);
         } finally {
-            errors.end();
+            errors.flush();
             closed.countDown();
         }
         return ExitStatus.OK;
     }
 
-    /** Waits, and looks each second whether the server still has memory: without it, it would not even hear that it is to stop. */
-    private static boolean await(final CountDownLatch told, final Duration duration) throws InterruptedException {
+    /**
+     * Waits for a stop request or the timeout. Checks the heap every second, because a server without memory could not
+     * handle the request.
+     */
+    private static boolean await(final CountDownLatch stopRequested, final Duration duration)
+            throws InterruptedException {
         final long startNs = System.nanoTime();
-        long leftNs = duration.toNanos();
-        while (leftNs > 0) {
-            if (told.await(Math.min(leftNs, LOOK_NS), TimeUnit.NANOSECONDS)) {
+        long remainingNs = duration.toNanos();
+        while (remainingNs > 0) {
+            if (stopRequested.await(Math.min(remainingNs, HEAP_CHECK_INTERVAL_NS), TimeUnit.NANOSECONDS)) {
                 return true;
             }
             Watchdog.requireHeap();
-            leftNs = duration.toNanos() - (System.nanoTime() - startNs);
+            remainingNs = duration.toNanos() - (System.nanoTime() - startNs);
         }
         return false;
     }
 
-    /** Holds the process until the server has freed its ports and memory. */
-    private static void stop(final CountDownLatch told, final CountDownLatch closed) {
-        told.countDown();
+    /** Requests a stop, and delays JVM exit until the server has released its ports and memory. */
+    private static void stop(final CountDownLatch stopRequested, final CountDownLatch closed) {
+        stopRequested.countDown();
         try {
             final boolean isClosed = closed.await(5, TimeUnit.SECONDS);
             assert isClosed;
@@ -186,56 +189,55 @@ final class ServeCommand implements Callable<Integer> {
     }
 
     /**
-     * Prints what goes wrong in a server, a line each, for the person at its terminal: who was refused, and why. A flood of them becomes a few
-     * lines a second, which say how many others there were. Thread-safe.
+     * Prints server errors, such as rejected peers, one per line. Rate-limited to a few lines per second, followed by
+     * the number of suppressed errors. Thread-safe.
      */
-    static final class ErrorLines implements ErrorHandler {
-        private static final int LINES_A_SECOND = 5;
+    static final class RateLimitedErrorPrinter implements ErrorHandler {
+        private static final int MAX_LINES_PER_SECOND = 5;
         private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
         private final PrintStream out;
         private final LongSupplier clockNs;
-        private long secondNs;
+        private long windowStartNs;
         private int lines;
-        private long others;
+        private long suppressedCount;
 
         /**
-         * Prints nothing yet.
+         * Creates a printer.
          *
-         * @param out where to.
-         * @param clockNs the time, as {@link System#nanoTime()} gives it.
+         * @param clockNs a clock like {@link System#nanoTime()}.
          */
-        ErrorLines(final PrintStream out, final LongSupplier clockNs) {
+        RateLimitedErrorPrinter(final PrintStream out, final LongSupplier clockNs) {
             this.out = out;
             this.clockNs = clockNs;
-            this.secondNs = clockNs.getAsLong();
+            this.windowStartNs = clockNs.getAsLong();
         }
 
         @Override
         public synchronized void onError(final Throwable error) {
             final long nowNs = clockNs.getAsLong();
-            if (nowNs - secondNs >= SECOND_NS) {
-                tellOthers();
-                secondNs = nowNs;
+            if (nowNs - windowStartNs >= SECOND_NS) {
+                printSuppressedCount();
+                windowStartNs = nowNs;
                 lines = 0;
             }
-            if (lines == LINES_A_SECOND) {
-                others++;
+            if (lines == MAX_LINES_PER_SECOND) {
+                suppressedCount++;
             } else {
                 lines++;
-                out.println(TransportException.textOf(error));
+                out.println(TransportException.messageOf(error));
             }
         }
 
-        /** Tells of those that were not printed. */
-        synchronized void end() {
-            tellOthers();
+        /** Prints the number of suppressed errors, if any. */
+        synchronized void flush() {
+            printSuppressedCount();
         }
 
-        private void tellOthers() {
-            if (others > 0) {
-                out.println("and " + others + " more");
-                others = 0;
+        private void printSuppressedCount() {
+            if (suppressedCount > 0) {
+                out.println("and " + suppressedCount + " more");
+                suppressedCount = 0;
             }
         }
     }

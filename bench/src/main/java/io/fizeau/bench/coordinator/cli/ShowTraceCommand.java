@@ -1,11 +1,13 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.runfolder.TraceSide;
+import io.fizeau.bench.coordinator.runfolder.TracedConnection;
 import io.fizeau.bench.coordinator.runfolder.TracedRun;
-import io.fizeau.bench.coordinator.runfolder.TracedRun.TracedConnection;
 import io.fizeau.bench.fork.timeline.MessageTimeline;
-import io.fizeau.bench.fork.timeline.MessageTimeline.Step;
-import io.fizeau.bench.fork.timeline.TracedWay;
+import io.fizeau.bench.fork.timeline.TimelineEvent;
+import io.fizeau.bench.fork.timeline.TracedDirection;
+import io.fizeau.bench.fork.timeline.TracedMessage;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.cli.OptionRules;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(sortOptions = false)
 final class ShowTraceCommand implements Callable<Integer> {
     private static final double NS_PER_MS = 1e6;
-    private static final int LISTED = 10;
+    private static final int MAX_LISTED_MESSAGES = 10;
 
     private final LaunchSettings settings;
 
@@ -38,7 +40,7 @@ final class ShowTraceCommand implements Callable<Integer> {
 
     @Option(
             names = "--trace",
-            description = "list the slowest and the lost messages of a run that was made with 'fizeau run --trace'")
+            description = "list the slowest and the loss-affected messages of a run recorded with 'fizeau run --trace'")
     private boolean isTrace;
 
     @Option(
@@ -59,7 +61,7 @@ final class ShowTraceCommand implements Callable<Integer> {
             defaultValue = "client",
             paramLabel = "SIDE",
             description = "with --trace: client or server (default: ${DEFAULT-VALUE})")
-    private TracedConnection.End sender = TracedConnection.End.CLIENT;
+    private TraceSide sender = TraceSide.CLIENT;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -77,22 +79,22 @@ final class ShowTraceCommand implements Callable<Integer> {
         OptionRules.allowOnly(spec, "--trace", "--message", "--connection", "--sender");
         final TracedRun traced = TracedRun.read(
                 show.location(),
-                warning -> spec.commandLine().getErr().println("fizeau: " + ControlCharacters.escaped(warning)));
+                warning -> spec.commandLine().getErr().println("fizeau: " + ControlCharacters.escape(warning)));
         final PrintStream out = settings.terminal().out();
         if (message == null) {
             list(out, traced);
         } else {
-            printTimeline(out, chosen(traced), message);
+            printTimeline(out, selectedConnection(traced), message);
         }
         return ExitStatus.OK;
     }
 
-    private TracedConnection chosen(final TracedRun traced) {
+    private TracedConnection selectedConnection(final TracedRun traced) {
         final int count = traced.connections().size();
         if (connection == null && count > 1) {
             throw TransportException.badRequest("this run has traces of " + count
                     + " connections: choose one with --connection, 1 to " + count
-                    + " (without --message they are listed)");
+                    + " (omit --message to list them)");
         }
         final int number = connection == null ? 1 : connection;
         if (number < 1 || number > count) {
@@ -102,84 +104,87 @@ final class ShowTraceCommand implements Callable<Integer> {
         return traced.connections().get(number - 1);
     }
 
-    private void printTimeline(final PrintStream out, final TracedConnection chosen, final long index) {
-        final TracedWay way = chosen.way(sender)
+    private void printTimeline(final PrintStream out, final TracedConnection traced, final long index) {
+        final TracedDirection direction = traced.direction(sender)
                 .orElseThrow(() -> TransportException.badRequest(
-                        "--sender " + name(sender) + ": that end has left no trace of " + chosen.name()));
-        final List<TracedWay.Message> messages = way.messages();
+                        "--sender " + name(sender) + ": that side has no trace of " + traced.name()));
+        final List<TracedMessage> messages = direction.messages();
         if (index < 0 || index >= messages.size()) {
             throw TransportException.badRequest("--message " + index + " is not allowed: the trace has "
                     + (messages.isEmpty() ? "no messages" : "0 to " + (messages.size() - 1)) + " from the "
                     + name(sender));
         }
-        final TracedWay.Message selected = messages.get((int) index);
-        final MessageTimeline timeline = MessageTimeline.of(way, selected);
+        final TracedMessage selected = messages.get((int) index);
+        final MessageTimeline timeline = MessageTimeline.of(direction, selected);
         out.printf(
                 Locale.ROOT,
                 "Message %d from the %s, %s%n%n",
                 index,
                 name(sender),
-                ControlCharacters.escaped(chosen.name()));
-        out.println("  since accepted          gap  end     what");
+                ControlCharacters.escape(traced.name()));
+        out.println("  since accepted          gap  side    event");
         long beforeNs = 0;
-        for (final Step step : timeline.steps()) {
+        for (final TimelineEvent step : timeline.steps()) {
             out.printf(
                     Locale.ROOT,
                     "  %11.3f ms %9.3f ms  %-6s  %s%n",
                     step.ns() / NS_PER_MS,
                     (step.ns() - beforeNs) / NS_PER_MS,
-                    step.end(),
+                    step.side(),
                     step.text());
             beforeNs = step.ns();
         }
         out.println();
-        out.println("It " + timeline.ending());
-        chosen.remarks().forEach(remark -> out.println("Note: " + ControlCharacters.escaped(remark)));
+        out.println("It " + timeline.summary());
+        traced.warnings().forEach(warning -> out.println("Note: " + ControlCharacters.escape(warning)));
     }
 
     private void list(final PrintStream out, final TracedRun traced) {
         for (int i = 0; i < traced.connections().size(); i++) {
             final TracedConnection each = traced.connections().get(i);
-            out.printf(Locale.ROOT, "Connection %d: %s%n", i + 1, ControlCharacters.escaped(each.name()));
-            each.remarks().forEach(remark -> out.println("  Note: " + ControlCharacters.escaped(remark)));
+            out.printf(Locale.ROOT, "Connection %d: %s%n", i + 1, ControlCharacters.escape(each.name()));
+            each.warnings().forEach(warning -> out.println("  Note: " + ControlCharacters.escape(warning)));
             if (connection == null || connection == i + 1) {
-                each.way(sender).ifPresent(way -> list(out, way));
+                each.direction(sender).ifPresent(direction -> list(out, direction));
             }
         }
         out.println();
         out.println("Timeline of one message: fizeau show RUN --trace --connection I --message N"
-                + (sender == TracedConnection.End.SERVER ? " --sender server" : ""));
+                + (sender == TraceSide.SERVER ? " --sender server" : ""));
     }
 
-    private void list(final PrintStream out, final TracedWay way) {
-        final List<TracedWay.Message> hit =
-                way.messages().stream().filter(way::isHit).toList();
-        out.println("  " + way.messages().size() + " messages from the " + name(sender) + ", " + hit.size()
-                + " hit by a loss, " + way.droppedDatagrams() + " datagrams dropped between the ends");
-        final List<TracedWay.Message> slowest = way.slowest(LISTED);
+    private void list(final PrintStream out, final TracedDirection direction) {
+        final List<TracedMessage> lossAffected =
+                direction.messages().stream().filter(direction::isLossAffected).toList();
+        out.println(
+                "  " + direction.messages().size() + " messages from the " + name(sender) + ", " + lossAffected.size()
+                        + " loss-affected, " + direction.droppedDatagrams() + " datagrams dropped in transit");
+        final List<TracedMessage> slowest = direction.slowest(MAX_LISTED_MESSAGES);
         if (!slowest.isEmpty()) {
-            out.println("  slowest:   " + numbers(way, slowest));
+            out.println("  slowest:       " + formatMessages(direction, slowest));
         }
-        if (!hit.isEmpty()) {
-            out.println("  first hit: " + numbers(way, hit.subList(0, Math.min(LISTED, hit.size()))));
+        if (!lossAffected.isEmpty()) {
+            out.println("  loss-affected: "
+                    + formatMessages(
+                            direction, lossAffected.subList(0, Math.min(MAX_LISTED_MESSAGES, lossAffected.size()))));
         }
     }
 
-    private static String numbers(final TracedWay way, final List<TracedWay.Message> messages) {
+    private static String formatMessages(final TracedDirection direction, final List<TracedMessage> messages) {
         return String.join(
                 ", ",
                 messages.stream()
                         .map(each -> each.index()
-                                + (way.tookNs(each).isPresent()
+                                + (direction.latencyNs(each).isPresent()
                                         ? String.format(
                                                 Locale.ROOT,
                                                 " (%.1f ms)",
-                                                way.tookNs(each).getAsLong() / NS_PER_MS)
+                                                direction.latencyNs(each).getAsLong() / NS_PER_MS)
                                         : ""))
                         .toList());
     }
 
-    private static String name(final TracedConnection.End end) {
-        return end.name().toLowerCase(Locale.ROOT);
+    private static String name(final TraceSide side) {
+        return side.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -7,23 +7,22 @@ import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.Rounds.RunOutcome;
-import io.fizeau.bench.coordinator.runner.RunFacts;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
-import io.fizeau.bench.coordinator.sweep.Sweep;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
+import io.fizeau.bench.coordinator.runner.RunOutcome;
+import io.fizeau.bench.coordinator.sweep.SloLimit;
 import io.fizeau.bench.coordinator.sweep.SweepPlan;
-import io.fizeau.bench.coordinator.sweep.SweepPlan.SloLimit;
+import io.fizeau.bench.coordinator.sweep.SweepRunner;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.compare.ComparisonOptions;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.openjdk.jmh.annotations.Measurement;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -84,23 +83,25 @@ final class SweepCommand extends MeasuringCommand {
     }
 
     @Override
-    Measurement measurement(final PreparedRun run) {
+    MeasurementJob measurement(final PreparedRun run) {
         final List<SloLimit> limits = ExperimentException.at("slo", () -> SloLimit.parse(slo));
         final double width =
-                ExperimentException.at("precision", () -> Quantities.parseFraction("--precision", precision, 1, 50));
+                ExperimentException.at("precision", () -> OptionValues.parseFraction("--precision", precision, 1, 50));
         final Duration forkTime =
-                ExperimentException.at("time", () -> Quantities.parseTime("--time", time, Duration.ofHours(1)));
+                ExperimentException.at("time", () -> OptionValues.parseDuration("--time", time, Duration.ofHours(1)));
         // The number of steps is unknown until the last one.
         final RunPlan rows = run.plan().with(run.plan().rows(), 0);
         final SweepPlan plan = new SweepPlan(
                 rows, limits, firstRate(), arrivals, width, rounds, forkTime, withArrivals(jmhArguments()));
-        return new Measurement() {
+        return new MeasurementJob() {
             @Override
             public List<String> description() {
-                return List.of("Sweep: " + Figures.counted(rows.rows().size(), "row") + ", from " + from
+                return List.of("Sweep: " + NumberFormats.pluralize(rows.rows().size(), "row") + ", from " + from
                         + "/s until the rate" + (slo.isEmpty() ? "" : " or " + String.join(" or ", slo))
-                        + " fails, to within " + precision + ", " + Figures.counted(rounds, "fork") + " of " + time
-                        + " near the limit, about " + PreparedRun.rounded(plan.estimate()) + "; seed " + rows.seed());
+                        + " fails, to within " + precision + ", " + NumberFormats.pluralize(rounds, "fork") + " of "
+                        + time
+                        + " near the limit, about " + PreparedRun.formatRounded(plan.estimate()) + "; seed "
+                        + rows.seed());
             }
 
             @Override
@@ -109,26 +110,26 @@ final class SweepCommand extends MeasuringCommand {
             }
 
             @Override
-            public int measure(final RunLink link, final Interruption interruption) {
+            public int measure(final RunLink link, final GracefulShutdown interruption) {
                 return SweepCommand.this.measure(run, plan, link, interruption);
             }
         };
     }
 
     private int measure(
-            final PreparedRun run, final SweepPlan plan, final RunLink link, final Interruption interruption) {
+            final PreparedRun run, final SweepPlan plan, final RunLink link, final GracefulShutdown interruption) {
         final RunFolder folder;
         final RunOutcome outcome;
         try (SweepProgress progress = new SweepProgress(settings.terminal())) {
-            final RunFacts metadata = run.metadata("sweep", progress, interruption);
+            final RunMetadata metadata = run.metadata("sweep", progress, interruption);
             if (interruption.isRequested()) {
                 return ExitStatus.INTERRUPTED;
             }
             folder = run.createFolder(metadata);
-            outcome = new Sweep(plan, metadata, link, run.launches(), progress, interruption).run(folder);
+            outcome = new SweepRunner(plan, metadata, link, run.launches(), progress, interruption).run(folder);
         }
         settings.terminal().out().println();
-        return run.conclude(folder.path(), outcome, ComparisonOptions.DEFAULT, results -> ExitStatus.OK);
+        return run.reportResults(folder.path(), outcome, ComparisonOptions.DEFAULT, results -> ExitStatus.OK);
     }
 
     private double firstRate() {
@@ -138,7 +139,7 @@ final class SweepCommand extends MeasuringCommand {
         } catch (final TransportException e) {
             throw new ExperimentException("from", "--from: " + e.getMessage());
         }
-        return ExperimentException.at("from", () -> SweepPlan.checkFrom(rate));
+        return ExperimentException.at("from", () -> SweepPlan.checkInitialRate(rate));
     }
 
     private List<String> withArrivals(final List<String> jmh) {

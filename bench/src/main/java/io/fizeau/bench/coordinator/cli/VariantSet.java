@@ -4,17 +4,17 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.hosts.ClientFiles;
-import io.fizeau.bench.coordinator.hosts.HostsRequest;
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
+import io.fizeau.bench.coordinator.hosts.RequestedJvm;
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.ExperimentException;
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.plan.Variant;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runner.Deployment;
+import io.fizeau.bench.coordinator.runner.ExternalBuild;
 import io.fizeau.bench.coordinator.runner.ForkJvm;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.OtherBuild;
 import io.fizeau.bench.coordinator.runner.Revision;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
@@ -44,11 +44,11 @@ final class VariantSet {
     static final String SELF = "self";
 
     private final LaunchSettings settings;
-    private final Variant shared;
-    private final List<Variant> declared;
+    private final PlannedVariant shared;
+    private final List<PlannedVariant> declared;
     private final Map<String, Plugin> plugins = new LinkedHashMap<>();
     private final Map<String, Revision> revisions = new HashMap<>();
-    private final Map<String, OtherBuild> builds = new HashMap<>();
+    private final Map<String, ExternalBuild> builds = new HashMap<>();
 
     /**
      * Locates everything, and installs the shared plug-ins in this process. Builds nothing.
@@ -57,7 +57,7 @@ final class VariantSet {
      * @param declared the named variants; empty if there are none.
      * @throws ExperimentException if something is missing, out of date or cannot be loaded.
      */
-    VariantSet(final LaunchSettings settings, final Variant shared, final List<Variant> declared) {
+    VariantSet(final LaunchSettings settings, final PlannedVariant shared, final List<PlannedVariant> declared) {
         this.settings = settings;
         this.shared = locate(shared);
         this.declared = declared.stream().map(this::locate).toList();
@@ -76,7 +76,7 @@ final class VariantSet {
     }
 
     /** Returns the variants {@code base} and {@code candidate} for the values of {@code --against}. */
-    static List<Variant> against(final List<String> others, final List<String> candidatePlugins) {
+    static List<PlannedVariant> against(final List<String> others, final List<String> candidatePlugins) {
         final List<String> builds = new ArrayList<>();
         final List<String> plugins = new ArrayList<>();
         for (final String other : others) {
@@ -95,10 +95,11 @@ final class VariantSet {
                             + " with --plugin");
         }
         final String build = builds.isEmpty() || builds.contains(SELF) ? "" : builds.get(0);
-        return List.of(new Variant("base", "", build, plugins, "", List.of()), Variant.named("candidate"));
+        return List.of(
+                new PlannedVariant("base", "", build, plugins, "", List.of()), PlannedVariant.named("candidate"));
     }
 
-    private Variant locate(final Variant variant) {
+    private PlannedVariant locate(final PlannedVariant variant) {
         final List<String> paths = new ArrayList<>();
         for (final String name : variant.plugins()) {
             final Plugin plugin = ExperimentException.at(variant.key("plugin"), () -> Plugin.find(name));
@@ -110,29 +111,32 @@ final class VariantSet {
                 isJar ? Path.of(variant.build()).toAbsolutePath().normalize().toString() : variant.build();
         ExperimentException.check(variant.key("build"), () -> {
             if (isJar) {
-                builds.put(build, OtherBuild.ofJar(variant.build(), Path.of(build)));
+                builds.put(build, ExternalBuild.ofJar(variant.build(), Path.of(build)));
             } else if (!build.isEmpty()) {
                 revisions.put(
                         build,
-                        Revision.find(build, settings.home(), settings.cache().resolve("against")));
+                        Revision.find(
+                                build,
+                                settings.home(),
+                                settings.cacheDirectory().resolve("against")));
             }
         });
         final String java = ExperimentException.at(variant.key("java"), () -> JdkLocator.executable(variant.java()));
-        return new Variant(variant.name(), variant.transport(), build, paths, java, variant.jvmArgs());
+        return new PlannedVariant(variant.name(), variant.transport(), build, paths, java, variant.jvmArgs());
     }
 
     /** Returns the variants with the shared settings; one without a name if none is declared. */
-    List<Variant> all() {
+    List<PlannedVariant> all() {
         return declared.isEmpty()
                 ? List.of(shared)
                 : declared.stream().map(variant -> variant.inheriting(shared)).toList();
     }
 
-    Transports registry(final Variant variant) {
+    Transports registry(final PlannedVariant variant) {
         return Plugin.load(plugins(variant));
     }
 
-    private List<Plugin> plugins(final Variant variant) {
+    private List<Plugin> plugins(final PlannedVariant variant) {
         return variant.plugins().stream().map(this::plugin).toList();
     }
 
@@ -177,7 +181,7 @@ final class VariantSet {
         return List.copyOf(common);
     }
 
-    private List<String> provided(final Variant variant) {
+    private List<String> provided(final PlannedVariant variant) {
         final Transports registry = registry(variant);
         return Stream.concat(
                         registry.transports().values().stream()
@@ -192,7 +196,7 @@ final class VariantSet {
     /** Rejects a plug-in that no row uses, and a row whose benchmark its variant lacks. */
     void checkUse(final RunPlan plan) {
         for (final Plugin plugin : plugins.values()) {
-            final List<Variant> users = all().stream()
+            final List<PlannedVariant> users = all().stream()
                     .filter(variant -> variant.plugins().contains(plugin.path()))
                     .toList();
             if (users.stream().flatMap(variant -> plan.rows(variant).stream()).noneMatch(plugin::isUsedBy)) {
@@ -204,10 +208,10 @@ final class VariantSet {
                                         : "select it with --transports or --suites"));
             }
         }
-        for (final Variant variant : all()) {
+        for (final PlannedVariant variant : all()) {
             final Set<String> known =
                     launch(variant, Optional.empty()).benchmarks().keySet();
-            for (final Row row : plan.rows(variant)) {
+            for (final PlannedRow row : plan.rows(variant)) {
                 if (!known.contains(row.benchmark())) {
                     throw new ExperimentException(
                             variant.key("plugin"),
@@ -231,10 +235,10 @@ final class VariantSet {
      *
      * @return empty if its revision is not built yet.
      */
-    Optional<Deployment> deploy(final Variant variant, final RunPlan plan, final BuildFacts ownBuild) {
-        final Optional<OtherBuild> other = Optional.ofNullable(builds.get(variant.build()));
+    Optional<Deployment> deploy(final PlannedVariant variant, final RunPlan plan, final BuildInfo ownBuild) {
+        final Optional<ExternalBuild> other = Optional.ofNullable(builds.get(variant.build()));
         final ForkLaunch launch = launch(variant, other);
-        final List<Row> rows = plan.rows(variant);
+        final List<PlannedRow> rows = plan.rows(variant);
         ExperimentException.check(
                 variant.key(variant.jvmArgs().isEmpty() ? "java" : "jvmArgs"), () -> ForkJvm.checkStart(rows, launch));
         if (variant.build().isEmpty()) {
@@ -244,17 +248,17 @@ final class VariantSet {
             build.requireSameJmh(ownBuild);
             if (!variant.jvmArgs().isEmpty() && BenchmarkJvm.predatesSharedJvmOptions(build.jar())) {
                 throw TransportException.badRequest(
-                        build.asked() + " is too old for JVM options: its servers would ignore them");
+                        build.name() + " is too old for JVM options: its servers would ignore them");
             }
             return Deployment.ofOtherBuild(variant, rows, build, launch);
         }));
     }
 
-    private ForkLaunch launch(final Variant variant, final Optional<OtherBuild> other) {
+    private ForkLaunch launch(final PlannedVariant variant, final Optional<ExternalBuild> other) {
         final List<Path> classPath =
                 new ArrayList<>(other.map(build -> List.of(build.jar())).orElseGet(VariantSet::ownClassPath));
         final Map<String, BenchmarkListEntry> benchmarks =
-                new HashMap<>(other.map(OtherBuild::benchmarks).orElseGet(BenchmarkEntries::installed));
+                new HashMap<>(other.map(ExternalBuild::benchmarks).orElseGet(BenchmarkEntries::installed));
         classPath.removeAll(suiteClassPath(plugins.values()));
         plugins.values()
                 .forEach(plugin ->
@@ -264,20 +268,20 @@ final class VariantSet {
         return new ForkLaunch(
                 variant.java(),
                 variant.jvmArgs(),
-                PluginLoader.text(List.of(classPath)),
+                PluginLoader.toPropertyValue(List.of(classPath)),
                 Plugin.classPaths(plugins(variant)),
                 benchmarks);
     }
 
     /** Returns the JVMs that other hosts must allow: each variant's, also with the options that a plug-in's suite declares. */
-    List<HostsRequest.Jvm> jvms() {
-        final List<HostsRequest.Jvm> jvms = new ArrayList<>();
-        for (final Variant variant : all()) {
+    List<RequestedJvm> jvms() {
+        final List<RequestedJvm> jvms = new ArrayList<>();
+        for (final PlannedVariant variant : all()) {
             final ForkLaunch launch = launch(variant, Optional.empty());
-            jvms.add(new HostsRequest.Jvm(variant.java(), variant.jvmArgs()));
+            jvms.add(new RequestedJvm(variant.java(), variant.jvmArgs()));
             plugins(variant).stream()
                     .flatMap(plugin -> plugin.benchmarks().keySet().stream())
-                    .forEach(benchmark -> jvms.add(new HostsRequest.Jvm(variant.java(), launch.jvmArgs(benchmark))));
+                    .forEach(benchmark -> jvms.add(new RequestedJvm(variant.java(), launch.jvmArgs(benchmark))));
         }
         return jvms;
     }
@@ -285,7 +289,7 @@ final class VariantSet {
     /** Returns the files that other hosts need. Call {@link #buildRevisions} first. */
     List<Path> files() {
         return Stream.concat(
-                        builds.values().stream().map(OtherBuild::jar),
+                        builds.values().stream().map(ExternalBuild::jar),
                         plugins.values().stream().flatMap(plugin -> plugin.classPath().stream()))
                 .toList();
     }
@@ -302,7 +306,7 @@ final class VariantSet {
     /** Returns the keys for a host on which {@link #files} are installed. */
     Map<String, Object> keys(final ClientFiles host) {
         return keys(
-                path -> PluginLoader.text(List.of(
+                path -> PluginLoader.toPropertyValue(List.of(
                         plugin(path).classPath().stream().map(host::path).toList())),
                 build -> Optional.ofNullable(builds.get(build))
                         .map(other -> host.path(other.jar()).toString())
@@ -310,7 +314,7 @@ final class VariantSet {
     }
 
     private Map<String, Object> keys(final UnaryOperator<String> plugin, final UnaryOperator<String> build) {
-        final Function<Variant, Map<String, Object>> fields = variant -> {
+        final Function<PlannedVariant, Map<String, Object>> fields = variant -> {
             final Map<String, Object> keys = new LinkedHashMap<>();
             keys.put("transport", variant.transport());
             keys.put("build", build.apply(variant.build()));

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.doctor;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,25 +13,25 @@ import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** What the network itself costs: how long another host's kernel takes to answer. No program of that host has a part in it. Stateless. */
+/** A probe of the network round-trip time to another host's kernel. No process on that host is involved. Stateless. */
 public final class ConnectProbe {
     private static final int CONNECTS = 101;
     private static final int WARM_UP_CONNECTS = 5_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
-    /** TCP's port multiplexer (RFC 1078), which nobody runs. */
+    /** The TCP port multiplexer (RFC 1078), which is assumed to have no listener. */
     private static final int CLOSED_PORT = 1;
 
     private ConnectProbe() {}
 
     /**
-     * Asks for connections to a port at which nobody listens, and waits for the refusals.
+     * Connects repeatedly to a closed port and times each SYN to RST.
      *
-     * @param host its address.
+     * @param host the address of the host.
      * @return the median in nanoseconds.
-     * @throws TransportException if no refusal comes: a firewall drops the packets.
+     * @throws TransportException if no RST arrives, for example because a firewall drops the packets.
      */
     public static double medianRoundTripNs(final String host) {
-        final long[] takenNs = new long[CONNECTS];
+        final long[] rttsNs = new long[CONNECTS];
         try (Selector selector = Selector.open()) {
             final InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), CLOSED_PORT);
             for (int i = 0; i < WARM_UP_CONNECTS; i++) {
@@ -38,15 +39,13 @@ public final class ConnectProbe {
             }
             final InetSocketAddress port = new InetSocketAddress(InetAddress.getByName(host), CLOSED_PORT);
             for (int i = 0; i < CONNECTS; i++) {
-                takenNs[i] = roundTripNs(selector, port);
+                rttsNs[i] = roundTripNs(selector, port);
             }
         } catch (final IOException e) {
             throw new TransportException(
-                    TransportException.NextStep.GO_ON,
-                    "the kernel of " + host + " does not answer: " + e.getMessage(),
-                    e);
+                    NextStep.CONTINUE, "the kernel of " + host + " does not respond: " + e.getMessage(), e);
         }
-        return Arrays.stream(takenNs).sorted().toArray()[CONNECTS / 2];
+        return Arrays.stream(rttsNs).sorted().toArray()[CONNECTS / 2];
     }
 
     /** Times SYN to RST while spinning. Excludes opening and closing the socket, and building the exception. */

@@ -22,13 +22,13 @@ public final class CoreToCoreProbe implements AutoCloseable {
     private static final int RESPONSE = 32;
     private static final int LENGTH = 48;
 
-    private static final long END = -1;
+    private static final long STOP_SIGNAL = -1;
     private static final int ROUND_TRIPS_PER_BATCH = 20;
     private static final int BATCHES = 12;
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int WARM_UP_PROBES = 60;
 
-    private static boolean isWarm; // by the first constructor
+    private static boolean isWarm; // Set by the first constructor call that has pinned threads.
 
     private final List<ExecutorService> threads;
 
@@ -57,7 +57,8 @@ public final class CoreToCoreProbe implements AutoCloseable {
     /**
      * Measures for about 0.1 ms, and blocks for at most a few milliseconds of CPU time.
      *
-     * @return the lower quartile in nanoseconds; 0 if the ends are not pinned to two CPUs, or the threads did not run together.
+     * @return the lower quartile in nanoseconds; 0 if client and server are not pinned to two CPUs, or the threads did
+     *     not run concurrently.
      */
     public long roundTripNs() {
         if (threads.isEmpty()) {
@@ -83,7 +84,7 @@ public final class CoreToCoreProbe implements AutoCloseable {
                 batchesNs[batch] = System.nanoTime() - startNs;
             }
         } finally {
-            line.set(REQUEST, END);
+            line.set(REQUEST, STOP_SIGNAL);
         }
         Arrays.sort(batchesNs);
         return batchesNs[BATCHES / 4] / ROUND_TRIPS_PER_BATCH;
@@ -101,7 +102,7 @@ public final class CoreToCoreProbe implements AutoCloseable {
 
     private static void echo(final AtomicLongArray line) {
         long value = 0;
-        while (value != END) {
+        while (value != STOP_SIGNAL) {
             value = line.get(REQUEST);
             line.set(RESPONSE, value);
         }

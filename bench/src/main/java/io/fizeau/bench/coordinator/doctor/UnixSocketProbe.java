@@ -4,6 +4,7 @@ import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -22,22 +23,23 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ping-pong between two threads that spin on a Unix socket, pinned as the ends of a benchmark are: the state the machine is in.
- * Cross-core traffic of a guest can be half again as slow for seconds at a time, so it is run before and after a measurement.
+ * A probe of the host's current speed: a busy-spin ping-pong over a Unix socket, pinned like a benchmark's client and
+ * server. Core-to-core traffic in a virtual machine can be 50% slower for seconds at a time, so the probe runs before
+ * and after a measurement.
  */
 public final class UnixSocketProbe {
     private static final int MESSAGE_BYTES = 32;
     private static final int MAX_SAMPLES = 1_000_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private UnixSocketProbe() {}
 
     /**
-     * Runs it. Two threads spin for the whole time.
+     * Runs the probe. Two threads spin for the whole duration.
      *
-     * @param duration how long, the first fifth not counted.
-     * @return the median round trip in nanoseconds.
-     * @throws TransportException if there are no Unix sockets here, or no second processor to answer in time.
+     * @param duration the total time, of which the first fifth is warm-up.
+     * @return the median round-trip time in nanoseconds.
+     * @throws TransportException if Unix sockets are unavailable, or no second CPU responds in time.
      */
     public static double medianRoundTripNs(final Duration duration) {
         Path directory = null;
@@ -48,18 +50,17 @@ public final class UnixSocketProbe {
                             .bind(address);
                     SocketChannel client = SocketChannel.open(address);
                     SocketChannel accepted = server.accept()) {
-                return onItsOwnThread(client, accepted, duration);
+                return runOnPinnedThreads(client, accepted, duration);
             }
         } catch (final IOException | UnsupportedOperationException e) {
-            throw new TransportException(
-                    TransportException.NextStep.FAIL_RUN, "no round trip over a Unix socket: " + e.getMessage(), e);
+            throw new TransportException(NextStep.FAIL_RUN, "the Unix socket probe failed: " + e.getMessage(), e);
         } finally {
             delete(directory);
         }
     }
 
-    /** On a thread of its own, because the calling one starts processes, which would inherit its pinning. */
-    private static double onItsOwnThread(
+    /** Avoids pinning the calling thread, because the processes that it starts would inherit its CPU affinity. */
+    private static double runOnPinnedThreads(
             final SocketChannel client, final SocketChannel accepted, final Duration duration) throws IOException {
         client.configureBlocking(false);
         accepted.configureBlocking(false);
@@ -78,14 +79,14 @@ public final class UnixSocketProbe {
         };
         threads.newThread(ping, CpuSet.of(placement.client(), allowed)).start();
         try {
-            return median.get(duration.plus(PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
+            return median.get(duration.plus(TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (final ExecutionException | TimeoutException e) {
-            throw new IOException("no answer: " + e.getMessage(), e);
+            throw new IOException("no response: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            // Ends both threads, which read from these.
+            // Closing the channels stops both threads.
             client.close();
             accepted.close();
         }
@@ -94,7 +95,7 @@ public final class UnixSocketProbe {
     private static double pingPong(final SocketChannel client, final Duration duration) throws IOException {
         final long[] samples = new long[MAX_SAMPLES];
         final long startNs = System.nanoTime();
-        final long countFromNs = startNs + duration.toNanos() / 5;
+        final long warmUpEndNs = startNs + duration.toNanos() / 5;
         final long endNs = startNs + duration.toNanos();
         final ByteBuffer message = ByteBuffer.allocateDirect(MESSAGE_BYTES);
         int count = 0;
@@ -108,12 +109,12 @@ public final class UnixSocketProbe {
                 client.read(message);
             }
             now = System.nanoTime();
-            if (sentNs - countFromNs >= 0 && !message.hasRemaining()) {
+            if (sentNs - warmUpEndNs >= 0 && !message.hasRemaining()) {
                 samples[count++] = now - sentNs;
             }
         }
         if (count == 0) {
-            throw new IOException("not one round trip in " + duration.toMillis() + " ms");
+            throw new IOException("no round trip completed in " + duration.toMillis() + " ms");
         }
         Arrays.sort(samples, 0, count);
         return samples[count / 2];
@@ -130,7 +131,7 @@ public final class UnixSocketProbe {
                 }
             }
         } catch (final IOException expected) {
-            // The other end is closed when the time is over; there is nobody left to tell.
+            // The channel is closed when the probe ends.
         }
     }
 
@@ -140,7 +141,7 @@ public final class UnixSocketProbe {
                 Files.deleteIfExists(directory.resolve("s"));
                 Files.deleteIfExists(directory);
             } catch (final IOException ignored) {
-                // A socket's name in the temporary directory; a later clean-up of that directory takes it.
+                // Harmless: only a socket file remains in the temporary directory.
             }
         }
     }

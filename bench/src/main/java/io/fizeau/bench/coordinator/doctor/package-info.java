@@ -1,4 +1,4 @@
-/** Looks at this machine as a place to measure on: what is in the way, and what would help. */
+/** The doctor command's checks of whether a host is suitable for benchmarking. */
 @NullMarked
 package io.fizeau.bench.coordinator.doctor;
 

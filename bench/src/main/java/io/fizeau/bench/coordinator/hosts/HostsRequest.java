@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param hosts the client's host, then the server's, then any others. {@code localhost} is this host, and
  *     {@code NAME=ADDRESS} selects the network to measure.
- * @param isBySlurm whether commands reach the hosts by srun instead of ssh.
+ * @param usesSlurm whether commands reach the hosts by srun instead of ssh.
  * @param files the local jars and class directories to install on every host: other builds, and each class path entry
  *     of each plug-in. This build is always installed.
  * @param jvms the JVM of each variant. Each must start on every host.
@@ -19,36 +19,22 @@ import java.util.List;
  */
 public record HostsRequest(
         List<String> hosts,
-        boolean isBySlurm,
+        boolean usesSlurm,
         List<Path> files,
-        List<Jvm> jvms,
+        List<RequestedJvm> jvms,
         List<TransportSpec> transports,
         Path out) {
-    /** Copies the lists without duplicates. No JVMs means {@link Jvm#DEFAULT}. */
+    /** Copies the lists without duplicates. An empty list of JVMs selects {@link RequestedJvm#DEFAULT}. */
     public HostsRequest {
         hosts = List.copyOf(hosts);
         files = files.stream()
                 .map(file -> file.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
-        jvms = jvms.isEmpty() ? List.of(Jvm.DEFAULT) : jvms.stream().distinct().toList();
+        jvms = jvms.isEmpty()
+                ? List.of(RequestedJvm.DEFAULT)
+                : jvms.stream().distinct().toList();
         transports = List.copyOf(transports);
         out = out.toAbsolutePath();
-    }
-
-    /**
-     * A JDK with the user's JVM options.
-     *
-     * @param java the executable or the JDK's directory, at the same path on every host; empty for each host's default.
-     * @param options all JVM options that the user gave, including those given through JMH.
-     */
-    public record Jvm(String java, List<String> options) {
-        /** Each host's default JDK, without additional options. */
-        public static final Jvm DEFAULT = new Jvm("", List.of());
-
-        /** Copies the options. */
-        public Jvm {
-            options = List.copyOf(options);
-        }
     }
 }

@@ -1,18 +1,17 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
-import io.fizeau.bench.coordinator.hosts.HostsRequest.Jvm;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.server.ServerMain;
-import io.fizeau.bench.suite.balance.FarServers;
+import io.fizeau.bench.suite.balance.RemoteServerPool;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.results.document.ControlCharacters;
-import io.fizeau.transports.consensus.MemberProcess;
+import io.fizeau.transports.consensus.ClusterNodeProcess;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import java.util.ArrayList;
@@ -30,15 +29,15 @@ import java.util.stream.Stream;
  * @param jvms the JVMs of the run.
  * @param addresses the IP address of each host: the client's, the server's, then any others.
  */
-record LaunchPlan(List<TransportSpec> transports, List<Jvm> jvms, List<String> addresses) {
+record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<String> addresses) {
     static final int CLIENT = 0;
     static final int SERVER = 1;
 
     /** The options that benchmarks add to the user's spec. */
     private static final Set<String> HARNESS_OPTIONS = Set.of(
             CommonOptions.SENDS.name(),
-            CommonOptions.GATHER_BYTES.name(),
-            CommonOptions.DRIVING.name(),
+            CommonOptions.BATCH_BYTES.name(),
+            CommonOptions.THREADING.name(),
             "connectTimeout");
 
     private static final String IN_MEMORY = "-";
@@ -89,7 +88,7 @@ record LaunchPlan(List<TransportSpec> transports, List<Jvm> jvms, List<String> a
 
     private List<String> server(final TransportSpec spec, final List<String> parameters) {
         require(parameters.size() == 3, "parameter list " + parameters);
-        final Idle idle = Stream.of(Idle.values())
+        final IdleMode idle = Stream.of(IdleMode.values())
                 .filter(value -> value.name().equals(parameters.get(0)))
                 .findFirst()
                 .orElseThrow(() -> rejected("idle strategy " + parameters.get(0)));
@@ -103,7 +102,7 @@ record LaunchPlan(List<TransportSpec> transports, List<Jvm> jvms, List<String> a
     private List<String> simulatedServers(final TransportSpec spec, final int host, final List<String> parameters) {
         require(parameters.size() >= 2, "parameter list " + parameters);
         final List<String> arguments =
-                new ArrayList<>(List.of(FarServers.class.getName(), spec.text(), bindAddress(host)));
+                new ArrayList<>(List.of(RemoteServerPool.class.getName(), spec.text(), bindAddress(host)));
         parameters.forEach(number -> arguments.add(checked(number, "\\d[\\d.E-]*")));
         return arguments;
     }
@@ -114,7 +113,7 @@ record LaunchPlan(List<TransportSpec> transports, List<Jvm> jvms, List<String> a
         final String log = parameters.get(1);
         final int port = checkedAddress(Address.parse(parameters.get(2))).port();
         final List<String> arguments = new ArrayList<>(List.of(
-                MemberProcess.class.getName(),
+                ClusterNodeProcess.class.getName(),
                 spec.text(),
                 checked(parameters.get(0), "\\d{1,2}"),
                 log.equals(IN_MEMORY) ? log : logs + '/' + checked(log, "[0-9a-f-]{36}") + ".log",
@@ -156,7 +155,7 @@ record LaunchPlan(List<TransportSpec> transports, List<Jvm> jvms, List<String> a
     }
 
     static TransportException rejected(final String subject) {
-        return TransportException.badRequest("the coordinator rejected " + ControlCharacters.escaped(subject)
+        return TransportException.badRequest("the coordinator rejected " + ControlCharacters.escape(subject)
                 + ": it is not in the plan of this run");
     }
 }

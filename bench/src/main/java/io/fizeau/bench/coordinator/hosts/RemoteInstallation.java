@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class RemoteInstallation {
         for (int i = 0; i < names.size(); i++) {
             final Path source = home.resolve(sources.get(i));
             Files.createSymbolicLink(staging.resolve(names.get(i)), source);
-            checksums.add(BuildFacts.sha256(source));
+            checksums.add(BuildInfo.sha256(source));
         }
     }
 
@@ -77,10 +77,10 @@ final class RemoteInstallation {
      *
      * @throws TransportException if they cannot be copied, or still differ afterwards.
      */
-    String install(final Host host) {
+    String install(final HostShell host) {
         final String version =
                 checksums.stream().map(sum -> sum.substring(0, 10)).collect(Collectors.joining());
-        final String home = host.ask(script(LOCATE, version));
+        final String home = host.query(script(LOCATE, version));
         if (!home.matches("/[^\\\\\\p{Cc}]*")) {
             throw TransportException.badRequest(
                     "on " + host.name() + ": invalid cache directory; check XDG_CACHE_HOME");
@@ -95,8 +95,8 @@ final class RemoteInstallation {
         return home;
     }
 
-    private boolean isIntact(final Host host, final String home) {
-        return host.ask(script(CHECKSUMS, home))
+    private boolean isIntact(final HostShell host, final String home) {
+        return host.query(script(CHECKSUMS, home))
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
                 .toList()
@@ -104,6 +104,6 @@ final class RemoteInstallation {
     }
 
     private static String script(final String body, final String argument) {
-        return "files='" + FILES + "'; set -- " + Host.quoted(argument) + '\n' + body;
+        return "files='" + FILES + "'; set -- " + HostShell.quoted(argument) + '\n' + body;
     }
 }

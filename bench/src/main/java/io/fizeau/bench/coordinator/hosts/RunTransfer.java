@@ -50,7 +50,7 @@ final class RunTransfer {
      * Runs a script that prints the stream, and returns the new run folders in {@code out}, sorted by name. If the
      * stream is rejected or the script fails, no run folder is created.
      */
-    static List<Path> fetch(final Host host, final String script, final Path out) throws IOException {
+    static List<Path> fetch(final HostShell host, final String script, final Path out) throws IOException {
         if (!Files.isDirectory(out)) {
             Files.createDirectories(out);
         }

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.link.namespace.Command;
+import io.fizeau.transports.link.namespace.SystemCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Gives work to a cluster, by the commands of Slurm. Stateless. */
+/** Submits jobs to a Slurm cluster through its command-line tools. Stateless. */
 final class Slurm {
-    private static final Pattern MOST = Pattern.compile("MaxArraySize\\s*=\\s*(\\d+)");
+    private static final Pattern MAX_ARRAY_SIZE = Pattern.compile("MaxArraySize\\s*=\\s*(\\d+)");
     private static final Pattern ADDRESS = Pattern.compile("NodeAddr=(\\S+)");
-    private static final int USUAL_MOST = 1001;
+    private static final int DEFAULT_MAX_ARRAY_SIZE = 1001;
 
     /** A single long option whose value the user has not quoted. */
     private static final Pattern OPTION_TO_QUOTE = Pattern.compile("(--[\\w-]+=)(?![\"']|.* --?\\w)(.+)");
@@ -42,7 +42,7 @@ final class Slurm {
                 part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
                 servers=$(scontrol show hostnames "$SLURM_JOB_NODELIST" | grep -vx "$SLURMD_NODENAME" | paste -sd,)
 
-                # What this part has measured before one of its nodes was lost.
+                # After a requeue, discard the results of the previous attempt.
                 [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
                 status=0
                 %s %s --hosts "localhost,$servers" --via srun --out %s/parts/$part --seed $((%d + part)) %s || status=$?
@@ -58,16 +58,16 @@ final class Slurm {
                 job.nodes(),
                 directiveValue(folder.toString().replace("%", "%%") + "/logs/%A-%a.txt"),
                 job.sbatchOptions().stream().map(Slurm::directive).collect(Collectors.joining()),
-                Host.quoted(folder.toString()),
-                Host.quoted(job.home() + "/fizeau"),
+                HostShell.quoted(folder.toString()),
+                HostShell.quoted(job.home() + "/fizeau"),
                 job.command(),
-                Host.quoted(folder.toString()),
+                HostShell.quoted(folder.toString()),
                 job.seed(),
-                Host.quoted(folder.resolve(SlurmJob.PART_EXPERIMENT).toString()));
+                HostShell.quoted(folder.resolve(SlurmJob.PART_EXPERIMENT).toString()));
     }
 
     static void requireInstalled() {
-        if (Command.find("sbatch").isEmpty()) {
+        if (SystemCommand.find("sbatch").isEmpty()) {
             throw TransportException.badRequest("sbatch is not installed: use --hosts instead of --slurm");
         }
     }
@@ -83,24 +83,26 @@ final class Slurm {
 
     /** Quotes a value for the parser of sbatch, which is not a shell. */
     private static String directiveValue(final String value) {
-        return Host.quoted(value).equals(value)
+        return HostShell.quoted(value).equals(value)
                 ? value
                 : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     /**
-     * Submits a script for a number of parts, in several arrays if the cluster takes no such long one.
+     * Submits a script as a job array, or as several if the parts exceed the cluster's {@code MaxArraySize}.
      *
-     * @return the numbers of the jobs.
-     * @throws TransportException if Slurm refuses, or is not here.
+     * @return the job IDs.
+     * @throws TransportException if Slurm is missing or rejects the job.
      */
     static List<String> submit(final Path script, final int parts) {
-        final Matcher most = MOST.matcher(Command.must(List.of("scontrol", "show", "config")));
-        final int longest = Math.max(1, (most.find() ? Integer.parseInt(most.group(1)) : USUAL_MOST) - 1);
+        final Matcher maxArraySize =
+                MAX_ARRAY_SIZE.matcher(SystemCommand.runChecked(List.of("scontrol", "show", "config")));
+        final int partsPerArray = Math.max(
+                1, (maxArraySize.find() ? Integer.parseInt(maxArraySize.group(1)) : DEFAULT_MAX_ARRAY_SIZE) - 1);
         final List<String> jobs = new ArrayList<>();
-        for (int first = 0; first < parts; first += longest) {
-            final int last = Math.min(longest, parts - first) - 1;
-            jobs.add(Command.must(List.of(
+        for (int first = 0; first < parts; first += partsPerArray) {
+            final int last = Math.min(partsPerArray, parts - first) - 1;
+            jobs.add(SystemCommand.runChecked(List.of(
                             "sbatch", "--parsable", "--array=0-" + last, script.toString(), Integer.toString(first)))
                     .strip()
                     .split(";", 2)[0]);
@@ -108,9 +110,10 @@ final class Slurm {
         return jobs;
     }
 
-    /** {@return the address of a node, as Slurm has it} */
+    /** Returns the {@code NodeAddr} of a node, or its name if it has none. */
     static String address(final String node) {
-        final Matcher address = ADDRESS.matcher(Command.must(List.of("scontrol", "--oneliner", "show", "node", node)));
+        final Matcher address =
+                ADDRESS.matcher(SystemCommand.runChecked(List.of("scontrol", "--oneliner", "show", "node", node)));
         return address.find() ? address.group(1) : node;
     }
 }

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.hosts;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -70,8 +70,8 @@ public record SlurmJob(
             Files.writeString(
                     folder.resolve("job.json"),
                     new ObjectMapper().writeValueAsString(Map.of("parts", parts, "jobs", ids)) + '\n');
-            out.println("Submitted job " + String.join(" and ", ids) + ": " + Figures.counted(parts, "part") + " of "
-                    + nodes + " nodes");
+            out.println("Submitted job " + String.join(" and ", ids) + ": " + NumberFormats.pluralize(parts, "part")
+                    + " of " + nodes + " nodes");
             out.println("Progress and results: ./fizeau show " + folder);
             out.println("To cancel: scancel " + String.join(" ", ids));
         } catch (final FileAlreadyExistsException e) {

@@ -1,4 +1,4 @@
-/** Runs on several hosts: how commands and Fizeau itself get there, and the network between them. */
+/** Multi-host runs: remote execution through ssh or Slurm, installation, and the network between the hosts. */
 @NullMarked
 package io.fizeau.bench.coordinator.hosts;
 

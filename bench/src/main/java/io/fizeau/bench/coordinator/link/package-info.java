@@ -1,4 +1,6 @@
-/** The bad link of a run: which one a plan needs, the run's own network namespace, and what the link does for each fork. */
+/**
+ * Network emulation for a run: link selection, the run's network namespace, and the link configuration of each fork.
+ */
 @NullMarked
 package io.fizeau.bench.coordinator.link;
 

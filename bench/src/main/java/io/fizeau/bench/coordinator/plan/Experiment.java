@@ -24,14 +24,14 @@ public record Experiment(
         Profile profile,
         List<String> suites,
         List<String> transports,
-        List<Variant> variants,
+        List<PlannedVariant> variants,
         String baseline,
         List<Integer> sizesBytes,
         List<String> rates,
         List<String> impairments,
         int rounds,
         long seed,
-        ServerPlace server,
+        ServerLocation server,
         boolean isSliced,
         String link,
         boolean isRemote,
@@ -64,11 +64,11 @@ public record Experiment(
         checkVariants(variants, transports);
     }
 
-    private static void checkVariants(final List<Variant> variants, final List<String> transports) {
+    private static void checkVariants(final List<PlannedVariant> variants, final List<String> transports) {
         if (variants.stream().allMatch(variant -> variant.transport().isEmpty())) {
             return;
         }
-        for (final Variant variant : variants) {
+        for (final PlannedVariant variant : variants) {
             if (variant.transport().isEmpty()) {
                 throw new ExperimentException(
                         variant.key("transport"),
@@ -92,7 +92,7 @@ public record Experiment(
     }
 
     /** Returns the specs that the user selected for a variant; empty for the defaults. */
-    List<String> transports(final Variant variant) {
+    List<String> transports(final PlannedVariant variant) {
         return variant.transport().isEmpty() ? transports : List.of(variant.transport());
     }
 }

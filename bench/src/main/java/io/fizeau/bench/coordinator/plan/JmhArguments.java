@@ -20,14 +20,17 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * What follows {@code --} on the command line, read by JMH's own parser. What would take the rounds, the rows or the files out of
- * our hands is refused. Immutable.
+ * The arguments that follow {@code --} on the command line, parsed by JMH. Options that would override the rounds, rows
+ * or output files of the run are rejected. Immutable.
  *
- * @param options as JMH has them, to build on.
- * @param paramNames the names of the benchmarks' parameters that were given.
+ * @param options the parsed JMH options.
+ * @param paramNames the names of the benchmark parameters given with {@code -p}.
  */
 public record JmhArguments(Options options, List<String> paramNames) {
-    /** Each takes one value. The others would change what a metric means, or would have no effect. */
+    /**
+     * The supported options, each of which takes one value. Others would change the meaning of a metric, or have no
+     * effect.
+     */
     private static final List<String> SUPPORTED = List.of(
             "-p",
             "-i",
@@ -52,13 +55,13 @@ public record JmhArguments(Options options, List<String> paramNames) {
             "-t", "each benchmark has one loop: use -p clientThreads or -p connections",
             "-l", "it measures nothing: use java -jar bench/target/benchmarks.jar -l");
 
-    private static final int WARMUP_PARTS = 4;
+    private static final int DEFAULT_WARMUP_ITERATIONS = 4;
 
     /** The limit of the adaptive warm-up, as a multiple of the profile's fixed warm-up. */
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
     /** The typical duration of the adaptive warm-up and of the waits for the JIT compilers, for estimates. */
-    static final Duration COMPILING = Duration.ofMillis(4_650);
+    static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
 
     /**
      * Parses the arguments that follow {@code --}. A repeated option or parameter replaces its earlier value.
@@ -66,12 +69,12 @@ public record JmhArguments(Options options, List<String> paramNames) {
      * @throws TransportException if an option is not supported, or JMH rejects its value.
      */
     public static JmhArguments parse(final List<String> arguments) {
-        final List<String> words = select(arguments, option -> true);
+        final List<String> selected = select(arguments, option -> true);
         try {
-            return new JmhArguments(new CommandLineOptions(words.toArray(new String[0])), paramNames(words));
+            return new JmhArguments(new CommandLineOptions(selected.toArray(new String[0])), paramNames(selected));
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
-                    "JMH does not understand '" + String.join(" ", words) + "': " + firstLine(e.getMessage()), e);
+                    "JMH cannot parse '" + String.join(" ", selected) + "': " + firstLine(e.getMessage()), e);
         }
     }
 
@@ -81,7 +84,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
     }
 
     /** Accepts only an option's exact name and a separate value, so that no other spelling bypasses validation. */
-    private static List<String> select(final List<String> arguments, final Predicate<String> isKept) {
+    private static List<String> select(final List<String> arguments, final Predicate<String> isIncluded) {
         final Map<String, List<String>> pairs = new LinkedHashMap<>();
         for (int i = 0; i < arguments.size(); i += 2) {
             final String option = arguments.get(i);
@@ -103,7 +106,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
                 case "-prof" -> option + ' ' + value;
                 default -> option;
             };
-            if (isKept.test(option)) {
+            if (isIncluded.test(option)) {
                 pairs.put(key, List.of(option, value));
             }
         }
@@ -111,79 +114,67 @@ public record JmhArguments(Options options, List<String> paramNames) {
     }
 
     /** Returns the JDK and JVM options that JMH's {@code -jvm} and {@code -jvmArgs*} options select. */
-    public Variant jvm() {
+    public PlannedVariant jvm() {
         final List<String> jvmArgs = Stream.of(
                         options.getJvmArgsPrepend(), options.getJvmArgs(), options.getJvmArgsAppend())
                 .flatMap(arguments -> arguments.orElse(List.of()).stream())
                 .toList();
-        return new Variant("", "", "", List.of(), options.getJvm().orElse(""), jvmArgs);
+        return new PlannedVariant("", "", "", List.of(), options.getJvm().orElse(""), jvmArgs);
     }
 
-    /**
-     * The values of a benchmark's parameter that were given.
-     *
-     * @param name the parameter.
-     * @return the values, or an empty list.
-     */
+    /** Returns the values given for a benchmark parameter, or an empty list. */
     Collection<String> param(final String name) {
         return options.getParameter(name).orElse(List.of());
     }
 
     /**
-     * How long the iterations of one fork take.
+     * Returns the estimated time of a round-trip fork's iterations: warm-up, JIT compilation and measurement.
      *
-     * @param profile holds what is not given here.
-     * @return warm-up, with the time for the JIT compilers, and measurement.
+     * @param profile supplies the defaults.
      */
     public Duration forkTime(final Profile profile) {
         return forkTime(profile, Suites.ROUND_TRIP);
     }
 
     /**
-     * The same for a fork of a suite.
+     * Returns the estimated time of the iterations of a suite's fork: warm-up, JIT compilation and measurement.
      *
-     * @param profile what they leave open.
+     * @param profile supplies the defaults.
      */
     public Duration forkTime(final Profile profile, final Suite suite) {
-        return time(warmupTime(profile, suite))
+        return toDuration(warmupTime(profile, suite))
                 .multipliedBy(warmupIterations(suite))
                 .plus(
                         warmupIterations(suite) > 1
                                         || !warmUpLimit(profile, suite).isZero()
-                                ? COMPILING
+                                ? JIT_WARM_UP_ESTIMATE
                                 : Duration.ZERO)
-                .plus(time(measuredTime(profile, suite)).multipliedBy(measuredIterations()));
+                .plus(toDuration(measuredTime(profile, suite)).multipliedBy(measuredIterations()));
     }
 
     /**
-     * How many iterations a fork warms up for. Each begins when the JVM has compiled what was hot in the last one. So several short ones
-     * leave less to compile than a long one. A link between the ends needs a long one, in which TCP finds its rate.
-     *
-     * @return what was given, or what suits the suite.
+     * Returns the number of warm-up iterations: the user's value, or the default for the suite. Each iteration starts
+     * after the JIT has compiled the hot code of the previous one, so several short iterations leave less to compile
+     * than one long one. An emulated link needs one long iteration, in which TCP's sending rate converges.
      */
     public int warmupIterations(final Suite suite) {
-        final boolean isFree =
+        final boolean canSplit =
                 !options.getWarmupTime().hasValue() && !suite.plan().isOverLink();
-        return options.getWarmupIterations().orElse(isFree ? WARMUP_PARTS : 1);
+        return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARMUP_ITERATIONS : 1);
     }
 
     /**
-     * How long each of them is.
+     * Returns the duration of each warm-up iteration.
      *
-     * @param profile holds what is not given here.
-     * @return the time.
+     * @param profile supplies the defaults.
      */
     public TimeValue warmupTime(final Profile profile, final Suite suite) {
-        final int parts = options.getWarmupIterations().hasValue() ? 1 : warmupIterations(suite);
+        final int iterations = options.getWarmupIterations().hasValue() ? 1 : warmupIterations(suite);
         return options.getWarmupTime()
-                .orElse(TimeValue.milliseconds(profile.warmup(suite).toMillis() / parts));
+                .orElse(TimeValue.milliseconds(profile.warmup(suite).toMillis() / iterations));
     }
 
-    /**
-     * How many iterations a fork of a suite has.
-     *
-     * @return warm-up and measurement.
-     */
+    /** Returns the number of warm-up and measurement iterations of a suite's fork. */
     public int iterations(final Suite suite) {
         return warmupIterations(suite) + measuredIterations();
     }
@@ -197,29 +188,29 @@ public record JmhArguments(Options options, List<String> paramNames) {
                 : profile.warmup(suite).multipliedBy(WARM_UP_LIMIT_FACTOR);
     }
 
-    /** {@return how many iterations of a fork are measured} */
+    /** Returns the number of measurement iterations of a fork. */
     public int measuredIterations() {
         return options.getMeasurementIterations().orElse(1);
     }
 
-    /** {@return how long each of them is} */
+    /** Returns the duration of each measurement iteration. */
     public TimeValue measuredTime(final Profile profile, final Suite suite) {
-        final Duration time = profile.measured(suite);
+        final Duration duration = profile.measurementTime(suite);
         return options.getMeasurementTime()
                 .orElse(
-                        time.toMillisPart() == 0
-                                ? TimeValue.seconds(time.toSeconds())
-                                : TimeValue.milliseconds(time.toMillis()));
+                        duration.toMillisPart() == 0
+                                ? TimeValue.seconds(duration.toSeconds())
+                                : TimeValue.milliseconds(duration.toMillis()));
     }
 
     /**
-     * How long the longest iteration of a suite is.
+     * Returns the duration of the longest iteration of a suite's fork.
      *
-     * @param profile holds what is not given here.
-     * @return the time.
+     * @param profile supplies the defaults.
      */
     public Duration longestIteration(final Profile profile, final Suite suite) {
-        return Collections.max(List.of(time(warmupTime(profile, suite)), time(measuredTime(profile, suite))));
+        return Collections.max(
+                List.of(toDuration(warmupTime(profile, suite)), toDuration(measuredTime(profile, suite))));
     }
 
     /** Returns the warm-up and the measurement of a suite's fork, as text. */
@@ -230,7 +221,7 @@ public record JmhArguments(Options options, List<String> paramNames) {
                 + measuredIterations() + " x " + measuredTime(profile, suite) + " measurement";
     }
 
-    private static Duration time(final TimeValue value) {
+    private static Duration toDuration(final TimeValue value) {
         return Duration.ofNanos(value.convertTo(TimeUnit.NANOSECONDS));
     }
 
@@ -250,6 +241,6 @@ public record JmhArguments(Options options, List<String> paramNames) {
     }
 
     private static String firstLine(final @Nullable String text) {
-        return text == null ? "not understood" : text.lines().findFirst().orElse("not understood");
+        return text == null ? "invalid arguments" : text.lines().findFirst().orElse("invalid arguments");
     }
 }

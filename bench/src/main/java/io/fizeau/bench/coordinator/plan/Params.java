@@ -19,7 +19,7 @@ final class Params {
     static final String RTO_MIN = "rtoMin";
 
     /** The parameters that a cell of a link grid sets. */
-    static final Set<String> OF_LINK = Set.of(IMPAIR, CONGESTION, RTO_MIN);
+    static final Set<String> LINK_PARAMS = Set.of(IMPAIR, CONGESTION, RTO_MIN);
 
     /** Maps a parameter to the option that sets it. */
     static final Map<String, String> OPTIONS = Map.of(

@@ -5,7 +5,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
-import io.fizeau.results.suite.Plan;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.transports.aeron.AeronProperties;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rejects every option that would have no effect. An option that changes where or over what a run measures must apply to all
- * suites, because the whole run is labelled with it. A workload option must apply to at least one. All methods throw
- * {@link ExperimentException}.
+ * Validation that rejects every option that would have no effect. An option that changes the placement or the network
+ * must apply to all suites, because it labels the whole run. A workload option must apply to at least one suite. All
+ * methods throw {@link ExperimentException}.
  */
-record PlanValidation(Experiment experiment, List<Workload> workloads) {
+record PlanValidation(Experiment experiment, List<SelectedBenchmark> workloads) {
     private static final String PROCESS = "process";
 
     /** Checks the options against each other and against the suites' declarations. */
@@ -56,7 +56,7 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
                                 .noneMatch(workload -> workload.suite().plan().isOverLink()),
                 "impair",
                 "in the overview profile, --impair applies only to suites that need a link: use --profile quick");
-        for (final Workload workload : workloads) {
+        for (final SelectedBenchmark workload : workloads) {
             final String suite = "suite " + workload.name();
             final boolean hasServer = workload.has(Params.SERVER);
             reject(
@@ -68,7 +68,7 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
                     "impair",
                     "--impair does not apply to " + suite + ": its messages do not cross the emulated link");
             reject(
-                    isImpaired && workload.has(Plan.Trait.REPLACES_IMPAIRMENT),
+                    isImpaired && workload.has(SuiteTrait.REPLACES_IMPAIRMENT),
                     "impair",
                     "--impair does not apply to " + suite + ": it varies the link itself");
             reject(
@@ -77,7 +77,7 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
                     "--server " + server + " cannot be combined with an emulated link (" + suite
                             + "): the server must be a process behind the link");
             reject(
-                    experiment.usesHosts() && !hasServer && !workload.has(Plan.Trait.PLACES_SERVERS),
+                    experiment.usesHosts() && !hasServer && !workload.has(SuiteTrait.PLACES_SERVERS),
                     "hosts",
                     suite + " cannot be combined with " + hosts + ": it runs on one host");
             reject(
@@ -88,7 +88,7 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
                     "-p serverCpu cannot be combined with " + hosts + " in " + suite
                             + ": its remote servers are not pinned");
             reject(
-                    experiment.usesHosts() && workload.has(Plan.Trait.CONTROLS_LINK),
+                    experiment.usesHosts() && workload.has(SuiteTrait.CONTROLS_LINK),
                     "hosts",
                     suite + " cannot be combined with " + hosts + ": it needs an emulated link");
             reject(workload.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
@@ -103,16 +103,16 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
     }
 
     /** Checks that the rows contain every selected suite and value. */
-    void checkEffects(final List<Row> rows, final Map<String, String> skipped) {
+    void checkEffects(final List<PlannedRow> rows, final Map<String, String> skipped) {
         final String reasons = skipped.entrySet().stream()
                 .limit(3)
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .collect(Collectors.joining("; "));
-        for (final Variant variant : experiment.variants()) {
+        for (final PlannedVariant variant : experiment.variants()) {
             for (final String name : experiment.suites()) {
                 final List<String> benchmarks = workloads.stream()
                         .filter(workload -> workload.name().equals(name))
-                        .map(Workload::benchmark)
+                        .map(SelectedBenchmark::benchmark)
                         .toList();
                 final boolean isPlanned = benchmarks.isEmpty()
                         || rows.stream()
@@ -143,7 +143,8 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
                                 + " transports, --hosts or --slurm");
             }
         }
-        final List<String> subjects = rows.stream().map(Row::subject).distinct().toList();
+        final List<String> subjects =
+                rows.stream().map(PlannedRow::subject).distinct().toList();
         reject(
                 experiment.server().isAddress() && subjects.size() > 1,
                 "server",
@@ -154,10 +155,10 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
     }
 
     /** Checks that a suite adds the same layers to the transport of every variant. */
-    void checkScenarios(final List<Row> rows) {
-        for (final Workload workload : workloads) {
+    void checkScenarios(final List<PlannedRow> rows) {
+        for (final SelectedBenchmark workload : workloads) {
             final Map<String, Set<String>> layersByVariant = new LinkedHashMap<>();
-            for (final Variant variant : experiment.variants()) {
+            for (final PlannedVariant variant : experiment.variants()) {
                 final int length = canonical(variant.transport()).length();
                 rows.stream()
                         .filter(row -> length > 0
@@ -177,13 +178,13 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
     }
 
     /** Rejects a system property that a variant's transport overrides. */
-    static void checkProperties(final Variant variant, final Collection<ConfiguredTransport> transports) {
+    static void checkProperties(final PlannedVariant variant, final Collection<ConfiguredTransport> transports) {
         final boolean usesAeron = transports.stream()
                 .map(ConfiguredTransport::transport)
                 .anyMatch(transport ->
                         WireProtocol.of(transport) == WireProtocol.AERON && !PluginLoader.isPlugin(transport));
         for (final String option : usesAeron ? variant.jvmArgs() : List.<String>of()) {
-            AeronProperties.whyIgnored(option.replaceFirst("^-D([^=]*).*", "$1"))
+            AeronProperties.reasonIgnored(option.replaceFirst("^-D([^=]*).*", "$1"))
                     .ifPresent(reason -> {
                         throw new ExperimentException(variant.key("jvmArgs"), option + " has no effect: " + reason);
                     });
@@ -191,13 +192,13 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
     }
 
     /** Returns the baseline as the rows name it; empty if the user selected none. */
-    String baseline(final List<Row> rows) {
+    String baseline(final List<PlannedRow> rows) {
         final String selected = experiment.baseline();
         if (selected.isEmpty()) {
             return "";
         }
         final Set<String> known = new LinkedHashSet<>();
-        for (final Workload workload : workloads) {
+        for (final SelectedBenchmark workload : workloads) {
             final String param =
                     experiment.hasVariants() ? Params.VARIANT : workload.suite().comparedParameter();
             final List<String> values = rows.stream()
@@ -227,10 +228,13 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
     List<String> partialOptions() {
         final List<String> lines = new ArrayList<>();
         selectedParams().forEach((param, option) -> {
-            final Predicate<Workload> applies = workload -> workload.has(param);
-            final Set<String> affected =
-                    workloads.stream().filter(applies).map(Workload::name).collect(Collectors.toSet());
-            if (!affected.containsAll(workloads.stream().map(Workload::name).toList())) {
+            final Predicate<SelectedBenchmark> applies = workload -> workload.has(param);
+            final Set<String> affected = workloads.stream()
+                    .filter(applies)
+                    .map(SelectedBenchmark::name)
+                    .collect(Collectors.toSet());
+            if (!affected.containsAll(
+                    workloads.stream().map(SelectedBenchmark::name).toList())) {
                 lines.add(
                         option + " applies only to " + names(workloads.stream().filter(applies)));
             }
@@ -267,11 +271,11 @@ record PlanValidation(Experiment experiment, List<Workload> workloads) {
                 .toList();
     }
 
-    private static String names(final Stream<Workload> selected) {
-        return selected.map(Workload::name).distinct().collect(Collectors.joining(", "));
+    private static String names(final Stream<SelectedBenchmark> selected) {
+        return selected.map(SelectedBenchmark::name).distinct().collect(Collectors.joining(", "));
     }
 
-    private static boolean contains(final List<Row> rows, final String param, final String value) {
+    private static boolean contains(final List<PlannedRow> rows, final String param, final String value) {
         return rows.stream().anyMatch(row -> value.equals(row.params().get(param)));
     }
 

@@ -8,35 +8,38 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** How much time a run takes, and so how small a difference it can tell. */
+/** A preset for the duration of a run, which determines the smallest difference that the run can detect. */
 @SuppressWarnings("ImmutableEnumChecker") // the lists come from List.of
 public enum Profile {
     /** The default run: short forks, and one impaired link that applies only to the suites that need a link. */
-    OVERVIEW(5, 600, 600, List.of(32), List.of("gathered"), Duration.ofMinutes(6), Duration.ofMinutes(10)),
-    /** A few minutes; the number of transports gives way to the time. */
-    QUICK(6, 1_000, 1_000, List.of(32), List.of("gathered"), Duration.ofSeconds(450), Duration.ofMinutes(10)),
+    OVERVIEW(5, 600, 600, List.of(32), List.of("batched"), Duration.ofMinutes(6), Duration.ofMinutes(10)),
+    /** A few minutes. Default transports that exceed the time budget are skipped. */
+    QUICK(6, 1_000, 1_000, List.of(32), List.of("batched"), Duration.ofSeconds(450), Duration.ofMinutes(10)),
     /** Under an hour for the default set. */
-    STANDARD(10, 3_000, 5_000, List.of(32), List.of("each", "gathered"), Duration.ofHours(3), Duration.ofHours(1)),
+    STANDARD(10, 3_000, 5_000, List.of(32), List.of("each", "batched"), Duration.ofHours(3), Duration.ofHours(1)),
     /** Hours. */
     THOROUGH(
             20,
             5_000,
             10_000,
             List.of(32, 256, 1024),
-            List.of("each", "gathered"),
+            List.of("each", "batched"),
             Duration.ofDays(1),
             Duration.ofHours(8));
 
-    /** The overview's open loop over a link: enough messages and losses for a p99. */
+    /**
+     * The offered rate of the overview's open loop over an emulated link. It yields enough messages and losses for a
+     * p99.
+     */
     static final String OVERVIEW_RATE = "1k";
 
-    private static final Duration OVERVIEW_OVER_LINK = Duration.ofSeconds(2);
+    private static final Duration OVERVIEW_LINK_MEASUREMENT_TIME = Duration.ofSeconds(2);
 
-    private static final int MOST_CONNECTIONS_IN_QUICK = 1_000;
+    private static final int MAX_QUICK_CONNECTIONS = 1_000;
 
     private final int rounds;
     private final long warmupMs;
-    private final long measuredMs;
+    private final long measurementMs;
     private final List<Integer> sizesBytes;
     private final List<String> sends;
     private final Duration budget;
@@ -45,34 +48,26 @@ public enum Profile {
     Profile(
             final int rounds,
             final long warmupMs,
-            final long measuredMs,
+            final long measurementMs,
             final List<Integer> sizesBytes,
             final List<String> sends,
             final Duration budget,
             final Duration timeLimit) {
         this.rounds = rounds;
         this.warmupMs = warmupMs;
-        this.measuredMs = measuredMs;
+        this.measurementMs = measurementMs;
         this.sizesBytes = sizesBytes;
         this.sends = sends;
         this.budget = budget;
         this.timeLimit = timeLimit;
     }
 
-    /**
-     * Its name on the command line and in the manifest.
-     *
-     * @return lower case.
-     */
+    /** Returns the lower-case name used on the command line and in the manifest. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * How many rounds.
-     *
-     * @return the rounds of a suite that takes part in all of them.
-     */
+    /** Returns the number of rounds of a suite that takes part in every round. */
     public int rounds() {
         return rounds;
     }
@@ -96,13 +91,13 @@ public enum Profile {
     }
 
     /** Returns the measurement time of a suite's fork. */
-    public Duration measured(final Suite suite) {
+    public Duration measurementTime(final Suite suite) {
         if (this == OVERVIEW && suite.equals(Suites.ONE_WAY)) {
-            return Duration.ofMillis(measuredMs);
+            return Duration.ofMillis(measurementMs);
         }
         return isShortened(suite)
-                ? OVERVIEW_OVER_LINK
-                : Duration.ofMillis(Math.max(1_000L * suite.plan().minMeasuredSeconds(), measuredMs));
+                ? OVERVIEW_LINK_MEASUREMENT_TIME
+                : Duration.ofMillis(Math.max(1_000L * suite.plan().minMeasuredSeconds(), measurementMs));
     }
 
     /** Returns whether a suite gets one short scenario and a fixed warm-up instead of its grid of links. */
@@ -115,55 +110,39 @@ public enum Profile {
         return timeLimit;
     }
 
-    /**
-     * The message sizes.
-     *
-     * @return bytes.
-     */
+    /** Returns the default message sizes. */
     public List<Integer> sizesBytes() {
         return sizesBytes;
     }
 
-    /**
-     * The values of the parameter {@code sends}, for benchmarks that have it.
-     *
-     * @return names as in spec strings.
-     */
+    /** Returns the default values of the {@code sends} parameter, as written in specs. */
     public List<String> sends() {
         return sends;
     }
 
     /**
-     * Returns the time budget of the default set of transports. Those that exceed it are skipped and reported.
-     *
-     * @return the time for all rounds.
+     * Returns the time budget for all rounds of the default transports. Transports that exceed it are skipped and
+     * reported.
      */
     public Duration budget() {
         return budget;
     }
 
-    /**
-     * The same for suites of which some have transports of their own, whose grid takes more.
-     *
-     * @param suites those of the run.
-     * @return the time for all rounds.
-     */
+    /** Returns the larger of {@link #budget()} and the budgets that the given suites declare. */
     public Duration budget(final Collection<Suite> suites) {
         return suites.stream()
                 .map(suite -> Duration.ofMinutes(suite.plan().budgetMinutes()))
-                .reduce(budget, (most, own) -> most.compareTo(own) < 0 ? own : most);
+                .reduce(budget, (max, suiteBudget) -> max.compareTo(suiteBudget) < 0 ? suiteBudget : max);
     }
 
     /**
-     * How many connections, of those that a benchmark has as its default.
-     *
-     * @param counts the benchmark's.
-     * @return in the quick profile those that are set up in no time.
+     * Filters a benchmark's default connection counts. The quick and overview profiles drop those that are slow to
+     * establish.
      */
     List<String> connections(final List<String> counts) {
         return this == QUICK || this == OVERVIEW
                 ? counts.stream()
-                        .filter(count -> Integer.parseInt(count) <= MOST_CONNECTIONS_IN_QUICK)
+                        .filter(count -> Integer.parseInt(count) <= MAX_QUICK_CONNECTIONS)
                         .toList()
                 : counts;
     }

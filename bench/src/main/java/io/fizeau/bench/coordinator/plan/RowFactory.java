@@ -1,18 +1,19 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.common.host.OpenFiles;
 import io.fizeau.bench.fork.counters.WireProtocol;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.OpenFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.registry.SpecPart;
 import io.fizeau.core.registry.TransportSpec;
-import io.fizeau.core.registry.TransportSpec.SpecPart;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.results.suite.LinkConfig;
 import io.fizeau.results.suite.LinkGrid;
-import io.fizeau.results.suite.Plan;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.transports.datagram.node.DatagramTransport;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.impair.Impairment;
@@ -35,25 +36,25 @@ import org.jspecify.annotations.Nullable;
  * @param registry the variant's transports and layers.
  * @param skipped receives the reason whenever a transport's rows are skipped, by spec.
  */
-record RowFactory(Experiment experiment, Variant variant, Transports registry, Map<String, String> skipped) {
+record RowFactory(Experiment experiment, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
     /** The noise floor is not compared, so two forks are enough. */
-    private static final int FLOOR_ROUNDS = 2;
+    private static final int NOISE_FLOOR_ROUNDS = 2;
 
     private static final int MAX_SHARED_CONNECTIONS = 1_000;
 
-    /** Returns whether a transport is one of Fizeau's own protocols over UDP. */
-    static boolean isOwnArq(final ConfiguredTransport transport) {
+    /** Returns whether a transport is one of Fizeau's built-in protocols over UDP. */
+    static boolean isBuiltInArq(final ConfiguredTransport transport) {
         return WireProtocol.of(transport.transport()) == WireProtocol.DATAGRAMS;
     }
 
     /** Returns the rows of a benchmark that has no transport. */
-    List<Row> rows(final Workload workload) {
+    List<PlannedRow> rows(final SelectedBenchmark workload) {
         return rows(workload, links(workload, null), workload::defaults, rounds(workload));
     }
 
     /** Returns the rows for a selected transport, with the suite's layers on top if it has none of them. */
-    Map<Row, ConfiguredTransport> selectedRows(
-            final Workload workload,
+    Map<PlannedRow, ConfiguredTransport> selectedRows(
+            final SelectedBenchmark workload,
             final ConfiguredTransport transport,
             final Collection<ConfiguredTransport> selected) {
         if (!workload.has(Params.TRANSPORT)) {
@@ -62,7 +63,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         final boolean isBaselineOfAnother = workload.measuresOverhead()
                 && selected.stream()
                         .filter(other -> !needsLayers(workload, other))
-                        .flatMap(other -> registry.bare(other).stream())
+                        .flatMap(other -> registry.baselineOf(other).stream())
                         .anyMatch(bare -> bare.spec().equals(transport.spec()));
         if (isBaselineOfAnother) {
             return Map.of();
@@ -70,7 +71,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         if (!needsLayers(workload, transport)) {
             return withBaseline(workload, transport);
         }
-        final Map<Row, ConfiguredTransport> rows = new LinkedHashMap<>();
+        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
         if (isMeasurable(workload, transport)) {
             for (final String layer : workload.suite().plan().layers()) {
                 rows.putAll(
@@ -81,7 +82,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
     }
 
     /** Returns the rows for a default transport; none if the suite does not measure it by default. */
-    Map<Row, ConfiguredTransport> defaultRows(final Workload workload, final String spec) {
+    Map<PlannedRow, ConfiguredTransport> defaultRows(final SelectedBenchmark workload, final String spec) {
         final ConfiguredTransport transport;
         try {
             transport = registry.resolve(spec);
@@ -89,18 +90,18 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
             skipped.put(spec, String.valueOf(e.getMessage()));
             return Map.of();
         }
-        final boolean isFloor = !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
+        final boolean isNoiseFloor = !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
         final boolean isStopAndWait = transport.transport() instanceof DatagramTransport datagrams
                 && transport.guarantees().has(Guarantee.RELIABLE)
                 && !datagrams.isWindowed();
         final boolean isExcluded =
-                (isFloor && !workload.has(Plan.Trait.NOISE_FLOOR) && !workload.has(Plan.Trait.OWN_DEFAULTS))
-                        || (isStopAndWait && workload.has(Plan.Trait.PIPELINED));
+                (isNoiseFloor && !workload.has(SuiteTrait.NOISE_FLOOR) && !workload.has(SuiteTrait.OWN_DEFAULTS))
+                        || (isStopAndWait && workload.has(SuiteTrait.PIPELINED));
         return isExcluded ? Map.of() : withBaseline(workload, transport);
     }
 
     /** A layer of a plug-in counts as one of the suite's, because the user is likely to test it there. */
-    private boolean needsLayers(final Workload workload, final ConfiguredTransport transport) {
+    private boolean needsLayers(final SelectedBenchmark workload, final ConfiguredTransport transport) {
         final Set<String> suiteLayers = workload.defaults(Params.TRANSPORT).stream()
                 .flatMap(spec -> TransportSpec.parse(spec).layers().stream())
                 .map(SpecPart::name)
@@ -114,34 +115,36 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
     }
 
     /** Variants are compared with each other, so they need no rows without layers. */
-    private Map<Row, ConfiguredTransport> withBaseline(final Workload workload, final ConfiguredTransport transport) {
-        final Map<Row, ConfiguredTransport> own = rows(workload, transport);
-        if (own.isEmpty() || !workload.measuresOverhead() || experiment.hasVariants()) {
-            return own;
+    private Map<PlannedRow, ConfiguredTransport> withBaseline(
+            final SelectedBenchmark workload, final ConfiguredTransport transport) {
+        final Map<PlannedRow, ConfiguredTransport> transportRows = rows(workload, transport);
+        if (transportRows.isEmpty() || !workload.measuresOverhead() || experiment.hasVariants()) {
+            return transportRows;
         }
-        final Optional<ConfiguredTransport> bare = registry.bare(transport);
+        final Optional<ConfiguredTransport> bare = registry.baselineOf(transport);
         if (bare.isEmpty()) {
             skip(
                     transport,
                     "suite " + workload.name() + " measures the overhead of TLS or a layer, and it has neither");
             return Map.of();
         }
-        final Map<Row, ConfiguredTransport> rows = rows(workload, bare.get());
-        rows.putAll(own);
+        final Map<PlannedRow, ConfiguredTransport> rows = rows(workload, bare.get());
+        rows.putAll(transportRows);
         return rows;
     }
 
-    private Map<Row, ConfiguredTransport> rows(final Workload workload, final ConfiguredTransport transport) {
-        final Map<Row, ConfiguredTransport> rows = new LinkedHashMap<>();
+    private Map<PlannedRow, ConfiguredTransport> rows(
+            final SelectedBenchmark workload, final ConfiguredTransport transport) {
+        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
         if (!isMeasurable(workload, transport)) {
             return rows;
         }
-        final boolean isFloor = isSurvey()
+        final boolean isNoiseFloor = isSurvey()
                 && experiment.rounds() == 0
-                && workload.has(Plan.Trait.NOISE_FLOOR)
+                && workload.has(SuiteTrait.NOISE_FLOOR)
                 && !transport.guarantees().has(Guarantee.CROSSES_PROCESSES);
-        final int rounds = isFloor ? FLOOR_ROUNDS : rounds(workload);
-        for (final Row row :
+        final int rounds = isNoiseFloor ? NOISE_FLOOR_ROUNDS : rounds(workload);
+        for (final PlannedRow row :
                 rows(workload, links(workload, transport), param -> values(workload, transport, param), rounds)) {
             rows.put(row, transport);
         }
@@ -149,7 +152,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         return rows;
     }
 
-    private boolean isMeasurable(final Workload workload, final ConfiguredTransport transport) {
+    private boolean isMeasurable(final SelectedBenchmark workload, final ConfiguredTransport transport) {
         final Guarantees guarantees = transport.guarantees();
         final boolean needsNetwork = experiment.usesHosts()
                 || !impairments(workload).isEmpty()
@@ -164,33 +167,33 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
             // The overview measures such a transport in its other suites; loss recovery does not apply to it.
             return !isShortened(workload) && skip(transport, "its messages never cross a network");
         }
-        if (isShortened(workload) && !isCarried(transport)) {
+        if (isShortened(workload) && !isSupportedByLink(transport)) {
             return skip(
                     transport,
                     "no loss recovery, because link " + experiment.link() + " cannot drop its packets;"
                             + " link tun can" + tunAdvice());
         }
-        if (workload.has(Plan.Trait.NEEDS_RELIABLE) && !guarantees.has(Guarantee.RELIABLE)) {
+        if (workload.has(SuiteTrait.NEEDS_RELIABLE) && !guarantees.has(Guarantee.RELIABLE)) {
             return skip(transport, workload.name() + " (" + workload.method() + ") needs guaranteed delivery");
         }
-        if (workload.has(Plan.Trait.NEEDS_KERNEL_PROTOCOL)
-                && (isOwnArq(transport) || WireProtocol.of(transport.transport()) == WireProtocol.AERON)) {
+        if (workload.has(SuiteTrait.NEEDS_KERNEL_PROTOCOL)
+                && (isBuiltInArq(transport) || WireProtocol.of(transport.transport()) == WireProtocol.AERON)) {
             return skip(
                     transport, workload.name() + " needs a TCP-based transport that can fill a link of several Gbit/s");
         }
-        return !workload.has(Plan.Trait.NEEDS_DUPLEX)
+        return !workload.has(SuiteTrait.NEEDS_DUPLEX)
                 || guarantees.has(Guarantee.DUPLEX)
                 || skip(transport, workload.name() + " (" + workload.method() + ") needs a duplex transport");
     }
 
-    private boolean isShortened(final Workload workload) {
+    private boolean isShortened(final SelectedBenchmark workload) {
         return experiment.profile().isShortened(workload.suite());
     }
 
-    private boolean isCarried(final ConfiguredTransport transport) {
+    private boolean isSupportedByLink(final ConfiguredTransport transport) {
         return experiment.link().isEmpty()
                 || Links.named(experiment.link())
-                        .refusal(Impairment.NONE, transport.spec().text())
+                        .unsupportedReason(Impairment.NONE, transport.spec().text())
                         .isEmpty();
     }
 
@@ -200,7 +203,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
     }
 
     /** Returns the selected impairments that apply to a suite. */
-    private List<String> impairments(final Workload workload) {
+    private List<String> impairments(final SelectedBenchmark workload) {
         return experiment.profile() == Profile.OVERVIEW && !isShortened(workload)
                 ? List.of()
                 : experiment.impairments();
@@ -217,7 +220,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         return experiment.transports().isEmpty() && !experiment.hasVariants();
     }
 
-    private int rounds(final Workload workload) {
+    private int rounds(final SelectedBenchmark workload) {
         if (experiment.rounds() > 0) {
             return experiment.rounds();
         }
@@ -226,8 +229,8 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
                 : experiment.profile().rounds(workload.suite());
     }
 
-    private List<Row> rows(
-            final Workload workload,
+    private List<PlannedRow> rows(
+            final SelectedBenchmark workload,
             final List<Map<String, String>> links,
             final Function<String, List<String>> defaults,
             final int rounds) {
@@ -246,7 +249,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
     }
 
     /** Returns the values that do not depend on the transport. */
-    private Optional<List<String>> selectedValues(final Workload workload, final String param) {
+    private Optional<List<String>> selectedValues(final SelectedBenchmark workload, final String param) {
         final List<String> values = switch (param) {
             case Params.SERVER -> List.of(experiment.server().text());
             case Params.RATE ->
@@ -259,7 +262,8 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         return Optional.of(values).filter(selected -> !selected.isEmpty());
     }
 
-    private List<String> values(final Workload workload, final ConfiguredTransport transport, final String param) {
+    private List<String> values(
+            final SelectedBenchmark workload, final ConfiguredTransport transport, final String param) {
         final int maxBytes = transport.guarantees().maxMessageBytes();
         return switch (param) {
             case Params.TRANSPORT -> List.of(transport.spec().text());
@@ -269,7 +273,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
                                 || skip(transport, size + " B exceeds its max message size of " + maxBytes + " B"))
                         .toList();
             case Params.SENDS ->
-                workload.has(Plan.Trait.OWN_DEFAULTS)
+                workload.has(SuiteTrait.OWN_DEFAULTS)
                         ? workload.defaults(param)
                         : experiment.profile().sends();
             case Params.CONNECTIONS ->
@@ -277,7 +281,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
                         .filter(count -> experiment.isRemote()
                                 || OpenFiles.limitError(
                                                 Long.parseLong(count),
-                                                experiment.server().endsHere())
+                                                experiment.server().localEndpointsPerConnection())
                                         .map(reason -> skip(transport, reason))
                                         .orElse(true))
                         .toList();
@@ -285,8 +289,8 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         };
     }
 
-    private List<String> sizes(final Workload workload) {
-        if (experiment.sizesBytes().isEmpty() && workload.has(Plan.Trait.OWN_DEFAULTS)) {
+    private List<String> sizes(final SelectedBenchmark workload) {
+        if (experiment.sizesBytes().isEmpty() && workload.has(SuiteTrait.OWN_DEFAULTS)) {
             return workload.defaults(Params.MESSAGE_BYTES);
         }
         return (experiment.sizesBytes().isEmpty() ? experiment.profile().sizesBytes() : experiment.sizesBytes())
@@ -294,7 +298,8 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
     }
 
     /** Returns the link parameters of each scenario; one empty map for plain loopback. */
-    private List<Map<String, String>> links(final Workload workload, final @Nullable ConfiguredTransport transport) {
+    private List<Map<String, String>> links(
+            final SelectedBenchmark workload, final @Nullable ConfiguredTransport transport) {
         if (transport == null || !workload.suite().plan().isOverLink()) {
             return impairments(workload).isEmpty()
                     ? List.of(Map.of())
@@ -304,7 +309,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         }
         final boolean isTcp = WireProtocol.of(transport.transport()) == WireProtocol.TCP;
         final Set<Map<String, String>> links = new LinkedHashSet<>();
-        for (final LinkGrid.Cell cell : cells(workload.suite().plan().grid(), transport)) {
+        for (final LinkConfig cell : cells(workload.suite().plan().grid(), transport)) {
             final boolean pinsTcp =
                     isTcp && !Impairment.parse(cell.impairment()).isNone();
             for (final String congestion : jmhValues(Params.CONGESTION, cell.congestion())) {
@@ -319,38 +324,36 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         return List.copyOf(links);
     }
 
-    private List<LinkGrid.Cell> cells(final LinkGrid grid, final ConfiguredTransport transport) {
+    private List<LinkConfig> cells(final LinkGrid grid, final ConfiguredTransport transport) {
         final boolean isThorough = experiment.profile() == Profile.THOROUGH;
         if (experiment.usesHosts()) {
-            return List.of(LinkGrid.Cell.of(Impairment.NONE.text()));
+            return List.of(LinkConfig.of(Impairment.NONE.text()));
         }
         if (experiment.impairments().isEmpty()) {
-            if (isOwnArq(transport) && experiment.transports(variant).isEmpty()) {
+            if (isBuiltInArq(transport) && experiment.transports(variant).isEmpty()) {
                 return grid.minimal();
             }
             return isThorough ? grid.thorough() : grid.standard();
         }
-        final List<String> congestions = grid.thorough().stream()
-                .map(LinkGrid.Cell::congestion)
-                .distinct()
-                .toList();
+        final List<String> congestions =
+                grid.thorough().stream().map(LinkConfig::congestion).distinct().toList();
         return experiment.impairments().stream()
                 .flatMap(text -> grid.addsLossless() && experiment.profile() != Profile.OVERVIEW
                         ? Stream.of(Impairment.parse(text).withoutLoss().text(), text)
                         : Stream.of(text))
-                .map(LinkGrid.Cell::of)
+                .map(LinkConfig::of)
                 .flatMap(cell -> isThorough ? congestions.stream().map(cell::withCongestion) : Stream.of(cell))
                 .toList();
     }
 
-    private Collection<String> jmhValues(final String param, final String otherwise) {
+    private Collection<String> jmhValues(final String param, final String defaultValue) {
         final Collection<String> selected = experiment.jmh().param(param);
-        return selected.isEmpty() ? List.of(otherwise) : selected;
+        return selected.isEmpty() ? List.of(defaultValue) : selected;
     }
 
     /** Returns one more row in which two client threads share the most connections, unless the user selects either count. */
-    private List<Row> sharedConnections(
-            final Workload workload, final ConfiguredTransport transport, final Collection<Row> rows) {
+    private List<PlannedRow> sharedConnections(
+            final SelectedBenchmark workload, final ConfiguredTransport transport, final Collection<PlannedRow> rows) {
         final List<String> selected = experiment.jmh().paramNames();
         if (!workload.has(Params.CLIENT_THREADS)
                 || selected.contains(Params.CLIENT_THREADS)
@@ -359,7 +362,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
             return List.of();
         }
         final int max = rows.stream()
-                .mapToInt(Row::connections)
+                .mapToInt(PlannedRow::connections)
                 .filter(count -> count > 1 && count <= MAX_SHARED_CONNECTIONS)
                 .max()
                 .orElse(-1);
@@ -369,7 +372,7 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
                 .toList();
     }
 
-    private Row row(final Workload workload, final Map<String, String> values, final int rounds) {
+    private PlannedRow row(final SelectedBenchmark workload, final Map<String, String> values, final int rounds) {
         final Map<String, String> params = new LinkedHashMap<>();
         Stream.concat(workload.params().keySet().stream(), Stream.of(Params.IMPAIR))
                 .forEach(name -> Optional.ofNullable(values.get(name)).ifPresent(value -> params.put(name, value)));
@@ -378,13 +381,13 @@ record RowFactory(Experiment experiment, Variant variant, Transports registry, M
         if (variant.isNamed()) {
             params.put(Params.VARIANT, variant.name());
         }
-        return new Row(workload.benchmark(), params, label.toString(), rounds);
+        return new PlannedRow(workload.benchmark(), params, label.toString(), rounds);
     }
 
     /** Returns how a row's name shows a parameter; empty if all rows have its default. */
-    private String label(final Workload workload, final String name, final String value) {
-        if (Params.OF_LINK.contains(name)) {
-            final boolean isDefault = List.of(WireProtocol.HOST, Impairment.NONE.text(), LinkGrid.Cell.LINUX_RTO_MIN)
+    private String label(final SelectedBenchmark workload, final String name, final String value) {
+        if (Params.LINK_PARAMS.contains(name)) {
+            final boolean isDefault = List.of(WireProtocol.HOST, Impairment.NONE.text(), LinkConfig.LINUX_RTO_MIN)
                     .contains(value);
             return isDefault ? "" : ' ' + value;
         }

@@ -29,13 +29,13 @@ import java.util.stream.Collectors;
  * @param baseline the selected baseline; empty for the first variant or value.
  */
 public record RunPlan(
-        List<Row> rows,
+        List<PlannedRow> rows,
         int rounds,
         long seed,
         List<ConfiguredTransport> transports,
         Map<String, String> skipped,
         Duration forkTime,
-        List<Variant> variants,
+        List<PlannedVariant> variants,
         String baseline,
         SlicePlan slices) {
     /** The increment of SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014). */
@@ -51,16 +51,16 @@ public record RunPlan(
 
     /** Creates a plan without variants and slices. */
     public RunPlan(
-            final List<Row> rows,
+            final List<PlannedRow> rows,
             final int rounds,
             final long seed,
             final List<ConfiguredTransport> transports,
             final Duration forkTime) {
-        this(rows, rounds, seed, transports, Map.of(), forkTime, List.of(Variant.DEFAULT), "", SlicePlan.NONE);
+        this(rows, rounds, seed, transports, Map.of(), forkTime, List.of(PlannedVariant.DEFAULT), "", SlicePlan.NONE);
     }
 
     /** Returns a copy with other rows and rounds. */
-    public RunPlan with(final List<Row> newRows, final int newRounds) {
+    public RunPlan with(final List<PlannedRow> newRows, final int newRounds) {
         return new RunPlan(newRows, newRounds, seed, transports, skipped, forkTime, variants, baseline, slices);
     }
 
@@ -70,7 +70,7 @@ public record RunPlan(
     }
 
     /** Returns the rows of a variant. */
-    public List<Row> rows(final Variant variant) {
+    public List<PlannedRow> rows(final PlannedVariant variant) {
         return rows.stream().filter(row -> row.variant().equals(variant.name())).toList();
     }
 
@@ -80,17 +80,17 @@ public record RunPlan(
      *
      * @param round from 0; may exceed {@link #rounds()} in a sequential run.
      */
-    public List<List<Row>> order(final int round) {
-        final List<List<Row>> blocks = new ArrayList<>();
+    public List<List<PlannedRow>> order(final int round) {
+        final List<List<PlannedRow>> blocks = new ArrayList<>();
         long blockSeed = SplitMix64.mix(seed);
-        for (final List<Row> block : scenarios()) {
+        for (final List<PlannedRow> block : scenarios()) {
             final int blockRounds = block.get(0).rounds();
             blockSeed = SplitMix64.mix(blockSeed + GOLDEN_GAMMA);
-            if (turn(blockRounds, round + 1) > turn(blockRounds, round)) {
-                final int turn = turn(blockRounds, round);
-                final List<Row> rotated = new ArrayList<>(block);
-                Collections.shuffle(rotated, new Random(SplitMix64.mix(blockSeed + turn / block.size())));
-                Collections.rotate(rotated, turn);
+            if (forksBefore(blockRounds, round + 1) > forksBefore(blockRounds, round)) {
+                final int forkIndex = forksBefore(blockRounds, round);
+                final List<PlannedRow> rotated = new ArrayList<>(block);
+                Collections.shuffle(rotated, new Random(SplitMix64.mix(blockSeed + forkIndex / block.size())));
+                Collections.rotate(rotated, forkIndex);
                 blocks.add(rotated);
             }
         }
@@ -100,17 +100,17 @@ public record RunPlan(
     }
 
     /** Returns the groups of rows that are compared with each other. */
-    List<List<Row>> scenarios() {
+    List<List<PlannedRow>> scenarios() {
         return List.copyOf(rows.stream()
                 .collect(Collectors.groupingBy(this::scenario, LinkedHashMap::new, Collectors.toList()))
                 .values());
     }
 
-    private Object scenario(final Row row) {
+    private Object scenario(final PlannedRow row) {
         final Map<String, String> shared = new HashMap<>(row.params());
         shared.remove(Params.VARIANT);
         if (!variants.get(0).isNamed()) {
-            shared.remove(Suites.plannedAs(row.benchmark()).comparedParameter());
+            shared.remove(Suites.forPlanning(row.benchmark()).comparedParameter());
         } else if (!variants.get(0).transport().isEmpty()) {
             shared.remove(Params.TRANSPORT);
         }
@@ -118,7 +118,7 @@ public record RunPlan(
     }
 
     /** Returns the number of forks that a row has before a round. They are spread evenly, and start in round 0. */
-    private int turn(final int rowRounds, final int round) {
+    private int forksBefore(final int rowRounds, final int round) {
         return (int) -Math.floorDiv(-(long) round * rowRounds, Math.max(1, rounds));
     }
 
@@ -129,9 +129,9 @@ public record RunPlan(
                 .forEach((name, value) -> values.computeIfAbsent(name, any -> new LinkedHashSet<>())
                         .add(value)));
         final Map<String, List<String>> order = new TreeMap<>();
-        values.forEach((name, all) -> {
-            if (all.size() > 1) {
-                order.put(name, List.copyOf(all));
+        values.forEach((name, distinctValues) -> {
+            if (distinctValues.size() > 1) {
+                order.put(name, List.copyOf(distinctValues));
             }
         });
         return order;
@@ -139,16 +139,16 @@ public record RunPlan(
 
     /** Returns whether a benchmark has rows for two variants, or for two values of its compared parameter. */
     public boolean hasComparison() {
-        final Set<String> floors = transports.stream()
+        final Set<String> noiseFloors = transports.stream()
                 .filter(transport -> !transport.guarantees().has(Guarantee.CROSSES_PROCESSES))
                 .map(transport -> transport.spec().text())
                 .collect(Collectors.toSet());
         final Map<String, Set<String>> values = new HashMap<>();
-        for (final Row row : rows) {
+        for (final PlannedRow row : rows) {
             final String param = variants.get(0).isNamed()
                     ? Params.VARIANT
-                    : Suites.plannedAs(row.benchmark()).comparedParameter();
-            if (!param.equals(Params.TRANSPORT) || !floors.contains(row.transport())) {
+                    : Suites.forPlanning(row.benchmark()).comparedParameter();
+            if (!param.equals(Params.TRANSPORT) || !noiseFloors.contains(row.transport())) {
                 values.computeIfAbsent(row.benchmark(), any -> new HashSet<>())
                         .add(row.params().getOrDefault(param, ""));
             }

@@ -5,8 +5,8 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
-import io.fizeau.results.suite.Plan;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  */
 public final class RunPlanner {
     /** The estimated time of a fork outside its iterations: two JVM starts and the verification passes. */
-    public static final Duration FORK_START = Duration.ofMillis(2_200);
+    public static final Duration FORK_OVERHEAD = Duration.ofMillis(2_200);
 
     /** The typical duration of the adaptive warm-up of a sliced closed loop or stream, and of its boundaries. */
     private static final Duration SLICED_WARM_UP = Duration.ofSeconds(3);
@@ -43,14 +43,14 @@ public final class RunPlanner {
     private static final double MS_PER_SECOND = 1e3;
 
     private final BenchmarkCatalog catalog;
-    private final Function<Variant, Transports> registries;
+    private final Function<PlannedVariant, Transports> registries;
 
     /**
      * Creates a planner.
      *
      * @param registries returns the transports and layers of a variant, including those of its plug-ins.
      */
-    public RunPlanner(final BenchmarkCatalog catalog, final Function<Variant, Transports> registries) {
+    public RunPlanner(final BenchmarkCatalog catalog, final Function<PlannedVariant, Transports> registries) {
         this.catalog = catalog;
         this.registries = registries;
     }
@@ -61,31 +61,31 @@ public final class RunPlanner {
      * @throws ExperimentException if a name is unknown, options contradict each other, or an option would have no effect.
      */
     public RunPlan plan(final Experiment experiment) {
-        final List<Workload> workloads = workloads(experiment);
+        final List<SelectedBenchmark> workloads = workloads(experiment);
         final PlanValidation validation = new PlanValidation(experiment, workloads);
         validation.checkSupport();
         final Map<String, String> skipped = new LinkedHashMap<>();
-        final Map<Row, Optional<ConfiguredTransport>> rows = new LinkedHashMap<>();
-        for (final Variant variant : experiment.variants()) {
+        final Map<PlannedRow, Optional<ConfiguredTransport>> rows = new LinkedHashMap<>();
+        for (final PlannedVariant variant : experiment.variants()) {
             final RowFactory factory = new RowFactory(experiment, variant, registries.apply(variant), skipped);
             workloads.stream()
                     .filter(workload -> !workload.has(Params.TRANSPORT))
                     .forEach(workload -> factory.rows(workload).forEach(row -> rows.put(row, Optional.empty())));
-            final Map<Row, ConfiguredTransport> own =
+            final Map<PlannedRow, ConfiguredTransport> variantRows =
                     experiment.transports(variant).isEmpty()
                             ? defaultRows(factory, workloads)
                             : selectedRows(factory, workloads);
-            PlanValidation.checkProperties(variant, own.values());
-            own.forEach((row, transport) -> rows.put(row, Optional.of(transport)));
+            PlanValidation.checkProperties(variant, variantRows.values());
+            variantRows.forEach((row, transport) -> rows.put(row, Optional.of(transport)));
         }
         final Map<String, ConfiguredTransport> transports = new LinkedHashMap<>();
         rows.values().stream()
                 .flatMap(Optional::stream)
                 .forEach(transport -> transports.putIfAbsent(transport.spec().text(), transport));
-        final List<Row> planned = List.copyOf(rows.keySet());
+        final List<PlannedRow> planned = List.copyOf(rows.keySet());
         validation.checkEffects(planned, skipped);
         validation.checkScenarios(planned);
-        final long forks = planned.stream().mapToLong(Row::rounds).sum();
+        final long forks = planned.stream().mapToLong(PlannedRow::rounds).sum();
         final RunPlan plan = new RunPlan(
                 planned,
                 experiment.rounds() > 0
@@ -112,21 +112,22 @@ public final class RunPlanner {
         return new PlanValidation(experiment, workloads(experiment)).partialOptions();
     }
 
-    private List<Workload> workloads(final Experiment experiment) {
-        final Map<String, Workload> workloads = new LinkedHashMap<>();
+    private List<SelectedBenchmark> workloads(final Experiment experiment) {
+        final Map<String, SelectedBenchmark> workloads = new LinkedHashMap<>();
         for (final String name : experiment.suites()) {
             for (final String benchmark : ExperimentException.at("suites", () -> catalog.find(name))) {
                 workloads.putIfAbsent(
                         benchmark,
-                        new Workload(name, benchmark, Suites.plannedAs(benchmark), catalog.params(benchmark)));
+                        new SelectedBenchmark(
+                                name, benchmark, Suites.forPlanning(benchmark), catalog.params(benchmark)));
             }
         }
         return List.copyOf(workloads.values());
     }
 
-    private static Map<Row, ConfiguredTransport> selectedRows(
-            final RowFactory factory, final List<Workload> workloads) {
-        final Variant variant = factory.variant();
+    private static Map<PlannedRow, ConfiguredTransport> selectedRows(
+            final RowFactory factory, final List<SelectedBenchmark> workloads) {
+        final PlannedVariant variant = factory.variant();
         final String key = variant.transport().isEmpty() ? "transports" : variant.key("transport");
         final Map<String, ConfiguredTransport> selected = new LinkedHashMap<>();
         for (final String spec : factory.experiment().transports(variant)) {
@@ -136,16 +137,17 @@ public final class RunPlanner {
                 throw new ExperimentException(key, "--transports names '" + spec + "' twice");
             }
         }
-        final Map<Row, ConfiguredTransport> rows = new LinkedHashMap<>();
+        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
         final Set<String> measured = new HashSet<>();
         selected.forEach((spec, transport) -> {
-            for (final Workload workload : workloads) {
-                final Map<Row, ConfiguredTransport> more =
+            for (final SelectedBenchmark workload : workloads) {
+                final Map<PlannedRow, ConfiguredTransport> workloadRows =
                         ExperimentException.at(key, () -> factory.selectedRows(workload, transport, selected.values()));
-                rows.putAll(more);
-                more.values()
-                        .forEach(each ->
-                                measured.addAll(List.of(spec, each.spec().text())));
+                rows.putAll(workloadRows);
+                workloadRows
+                        .values()
+                        .forEach(rowTransport -> measured.addAll(
+                                List.of(spec, rowTransport.spec().text())));
             }
         });
         for (final String spec : selected.keySet()) {
@@ -159,28 +161,32 @@ public final class RunPlanner {
         return rows;
     }
 
-    private static Map<Row, ConfiguredTransport> defaultRows(final RowFactory factory, final List<Workload> workloads) {
+    private static Map<PlannedRow, ConfiguredTransport> defaultRows(
+            final RowFactory factory, final List<SelectedBenchmark> workloads) {
         final Experiment experiment = factory.experiment();
-        final Map<String, List<Workload>> users = new LinkedHashMap<>();
+        final Map<String, List<SelectedBenchmark>> workloadsBySpec = new LinkedHashMap<>();
         final List<String> general = generalDefaults(factory.registry());
-        for (final Workload workload : workloads) {
+        for (final SelectedBenchmark workload : workloads) {
             if (workload.has(Params.TRANSPORT)) {
-                (workload.has(Plan.Trait.OWN_DEFAULTS) ? workload.defaults(Params.TRANSPORT) : general)
-                        .forEach(spec -> users.computeIfAbsent(spec, any -> new ArrayList<>())
+                (workload.has(SuiteTrait.OWN_DEFAULTS) ? workload.defaults(Params.TRANSPORT) : general)
+                        .forEach(spec -> workloadsBySpec
+                                .computeIfAbsent(spec, any -> new ArrayList<>())
                                 .add(workload));
             }
         }
         final Duration budget = experiment
                 .profile()
-                .budget(workloads.stream().map(Workload::suite).toList());
-        final Map<Row, ConfiguredTransport> rows = new LinkedHashMap<>();
-        users.forEach((spec, itsWorkloads) -> {
-            final Map<Row, ConfiguredTransport> all = new LinkedHashMap<>(rows);
-            itsWorkloads.forEach(workload -> all.putAll(factory.defaultRows(workload, spec)));
-            if (all.size() == rows.size()
+                .budget(workloads.stream().map(SelectedBenchmark::suite).toList());
+        final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
+        workloadsBySpec.forEach((spec, specWorkloads) -> {
+            final Map<PlannedRow, ConfiguredTransport> candidateRows = new LinkedHashMap<>(rows);
+            specWorkloads.forEach(workload -> candidateRows.putAll(factory.defaultRows(workload, spec)));
+            if (candidateRows.size() == rows.size()
                     || !comparesTransports(rows.values())
-                    || duration(experiment, all.keySet(), row -> false).compareTo(budget) <= 0) {
-                rows.putAll(all);
+                    || duration(experiment, candidateRows.keySet(), row -> false)
+                                    .compareTo(budget)
+                            <= 0) {
+                rows.putAll(candidateRows);
             } else {
                 factory.skipped()
                         .put(
@@ -205,54 +211,56 @@ public final class RunPlanner {
 
     /** Returns all transports by priority: the noise floor, the preferred ones, and the ARQ protocols last. */
     private static List<String> generalDefaults(final Transports registry) {
-        final Map<Boolean, List<String>> byCrossing = registry.transports().keySet().stream()
+        final Map<Boolean, List<String>> byCrossesProcesses = registry.transports().keySet().stream()
                 .map(registry::resolve)
-                .sorted(Comparator.comparing(RowFactory::isOwnArq)
+                .sorted(Comparator.comparing(RowFactory::isBuiltInArq)
                         .thenComparing(transport -> transport.guarantees().has(Guarantee.ALLOCATES)))
                 .collect(Collectors.partitioningBy(
                         transport -> transport.guarantees().has(Guarantee.CROSSES_PROCESSES),
                         Collectors.mapping(transport -> transport.spec().text(), Collectors.toList())));
-        final Set<String> specs = new LinkedHashSet<>(byCrossing.getOrDefault(false, List.of()));
+        final Set<String> specs = new LinkedHashSet<>(byCrossesProcesses.getOrDefault(false, List.of()));
         PREFERRED.stream()
                 .filter(spec -> registry.transports()
                         .containsKey(TransportSpec.parse(spec).transport().name()))
                 .forEach(specs::add);
-        specs.addAll(byCrossing.getOrDefault(true, List.of()));
+        specs.addAll(byCrossesProcesses.getOrDefault(true, List.of()));
         return List.copyOf(specs);
     }
 
     private static Duration duration(
-            final Experiment experiment, final Collection<Row> rows, final Predicate<Row> isSliced) {
+            final Experiment experiment, final Collection<PlannedRow> rows, final Predicate<PlannedRow> isSliced) {
         return rows.stream()
                 .map(row -> (isSliced.test(row) ? slicedTime(experiment, row) : iterationTime(experiment, row))
-                        .plus(FORK_START)
+                        .plus(FORK_OVERHEAD)
                         .multipliedBy(row.rounds()))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static Duration slicedTime(final Experiment experiment, final Row row) {
+    private static Duration slicedTime(final Experiment experiment, final PlannedRow row) {
         final Slicing slicing = Slicing.of(row, experiment.profile(), experiment.jmh());
         final boolean isAdaptive = !experiment
                 .jmh()
-                .warmUpLimit(experiment.profile(), Suites.plannedAs(row.benchmark()))
+                .warmUpLimit(experiment.profile(), Suites.forPlanning(row.benchmark()))
                 .isZero();
-        final Duration adaptive = row.params().containsKey(Params.RATE) ? JmhArguments.COMPILING : SLICED_WARM_UP;
+        final Duration adaptive =
+                row.params().containsKey(Params.RATE) ? JmhArguments.JIT_WARM_UP_ESTIMATE : SLICED_WARM_UP;
         return slicing.time()
                 .multipliedBy(slicing.slices())
                 .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
                 .plus(isAdaptive ? adaptive : Duration.ZERO);
     }
 
-    private static Duration iterationTime(final Experiment experiment, final Row row) {
-        final Suite suite = Suites.plannedAs(row.benchmark());
+    private static Duration iterationTime(final Experiment experiment, final PlannedRow row) {
+        final Suite suite = Suites.forPlanning(row.benchmark());
         final Duration planned = experiment.jmh().forkTime(experiment.profile(), suite);
         final String rate = row.params().get(Params.RATE);
         if (rate == null) {
             return planned;
         }
         // An iteration cannot end before its first message is sent.
-        final double perSecond = Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
-        final Duration min = Duration.ofMillis((long) (experiment.jmh().iterations(suite) * MS_PER_SECOND / perSecond));
+        final double ratePerSecond = Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
+        final Duration min =
+                Duration.ofMillis((long) (experiment.jmh().iterations(suite) * MS_PER_SECOND / ratePerSecond));
         return planned.compareTo(min) > 0 ? planned : min;
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param optedOut the reason for each row that would be sliced, but whose transport cannot be stopped.
  * @param description the method for each suite, as a sentence.
  */
-public record SlicePlan(Map<Row, Slicing> sliced, Map<Row, String> optedOut, String description) {
+public record SlicePlan(Map<PlannedRow, Slicing> sliced, Map<PlannedRow, String> optedOut, String description) {
     /** The plan in which every fork runs alone. */
     public static final SlicePlan NONE = new SlicePlan(Map.of(), Map.of(), "not time-sliced");
 
@@ -38,25 +38,28 @@ public record SlicePlan(Map<Row, Slicing> sliced, Map<Row, String> optedOut, Str
      * @param registries returns the transports of a row's variant.
      */
     static SlicePlan of(
-            final Experiment experiment, final List<List<Row>> scenarios, final Function<Row, Transports> registries) {
+            final Experiment experiment,
+            final List<List<PlannedRow>> scenarios,
+            final Function<PlannedRow, Transports> registries) {
         if (!experiment.isSliced()) {
             return NONE;
         }
-        final Map<Row, Slicing> sliced = new HashMap<>();
-        final Map<Row, String> optedOut = new HashMap<>();
+        final Map<PlannedRow, Slicing> sliced = new HashMap<>();
+        final Map<PlannedRow, String> optedOut = new HashMap<>();
         final Map<String, List<String>> suitesByMethod = new LinkedHashMap<>();
-        for (final List<Row> rows : scenarios) {
-            final Optional<String> obstacle = Slicing.obstacle(experiment, rows.get(0))
+        for (final List<PlannedRow> rows : scenarios) {
+            final Optional<String> exclusionReason = Slicing.exclusionReason(experiment, rows.get(0))
                     .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
-            if (obstacle.isEmpty()) {
-                rows.forEach(row -> obstacle(row, registries.apply(row))
+            if (exclusionReason.isEmpty()) {
+                rows.forEach(row -> exclusionReason(row, registries.apply(row))
                         .ifPresentOrElse(
                                 reason -> optedOut.put(row, reason),
                                 () -> sliced.put(row, Slicing.of(row, experiment.profile(), experiment.jmh()))));
             }
             suitesByMethod
                     .computeIfAbsent(
-                            obstacle.or(() -> Optional.of("a transport cannot be stopped")
+                            exclusionReason
+                                    .or(() -> Optional.of("a transport cannot be stopped")
                                             .filter(reason -> rows.stream()
                                                             .filter(sliced::containsKey)
                                                             .count()
@@ -64,7 +67,7 @@ public record SlicePlan(Map<Row, Slicing> sliced, Map<Row, String> optedOut, Str
                                     .map(reason -> "not sliced (" + reason + ')')
                                     .orElse(SLICED),
                             method -> new ArrayList<>())
-                    .add(Suites.plannedAs(rows.get(0).benchmark()).label());
+                    .add(Suites.forPlanning(rows.get(0).benchmark()).label());
         }
         final List<String> slicedSuites = suitesByMethod.getOrDefault(SLICED, List.of());
         suitesByMethod.forEach((method, suites) -> {
@@ -81,7 +84,7 @@ public record SlicePlan(Map<Row, Slicing> sliced, Map<Row, String> optedOut, Str
                         .collect(Collectors.joining("; ")));
     }
 
-    private static Optional<String> obstacle(final Row row, final Transports registry) {
+    private static Optional<String> exclusionReason(final PlannedRow row, final Transports registry) {
         if (!row.params().containsKey(Params.TRANSPORT)) {
             return Optional.empty();
         }

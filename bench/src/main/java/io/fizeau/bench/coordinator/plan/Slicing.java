@@ -1,8 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.fork.load.Arrivals;
-import io.fizeau.results.suite.Plan;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuitePlan;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,12 +36,12 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     /** Enough for C2 to compile JMH's measurement loop. */
     private static final int WARM_UP_SLICES = 20;
 
-    /** Shorter iterations of the user's are reported together, because each report takes tens of milliseconds. */
+    /** Shorter user-specified iterations are reported together, because each report takes tens of milliseconds. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     /** Returns the slices that add up to the measurement time of a row's fork. */
-    public static Slicing of(final Row row, final Profile profile, final JmhArguments jmh) {
-        final Suite suite = Suites.plannedAs(row.benchmark());
+    public static Slicing of(final PlannedRow row, final Profile profile, final JmhArguments jmh) {
+        final Suite suite = Suites.forPlanning(row.benchmark());
         final long iterationNs = jmh.measuredTime(profile, suite).convertTo(TimeUnit.NANOSECONDS);
         final long sliceNs = row.params().containsKey(Params.RATE)
                 ? LONG_SLICE.toNanos()
@@ -59,14 +60,14 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     }
 
     /** Returns why a row of an experiment cannot be sliced; empty if it can. */
-    static Optional<String> obstacle(final Experiment experiment, final Row row) {
-        final Plan plan = Suites.plannedAs(row.benchmark()).plan();
+    static Optional<String> exclusionReason(final Experiment experiment, final PlannedRow row) {
+        final SuitePlan plan = Suites.forPlanning(row.benchmark()).plan();
         final String reason;
         if (plan.isOverLink() || row.params().containsKey(Params.IMPAIR)) {
             reason = "emulated link";
         } else if (Suites.of(row.benchmark()).isEmpty()) {
             reason = "a plain JMH benchmark";
-        } else if (!plan.has(Plan.Trait.SLICEABLE)) {
+        } else if (!plan.has(SuiteTrait.SLICEABLE)) {
             reason = "the suite needs continuous operation";
         } else if (experiment.usesHosts() || experiment.server().isAddress()) {
             reason = "remote server";
@@ -83,7 +84,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
         return Optional.of(reason);
     }
 
-    private static double rate(final Row row) {
+    private static double rate(final PlannedRow row) {
         final String rate = row.params().get(Params.RATE);
         return rate == null ? Double.POSITIVE_INFINITY : Arrivals.parseRate(rate);
     }

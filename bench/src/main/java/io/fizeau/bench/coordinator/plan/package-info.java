@@ -1,4 +1,4 @@
-/** Decides what a run measures, how often and in which order, before anything is measured. */
+/** Run planning: the rows of a run, their rounds and their execution order. */
 @NullMarked
 package io.fizeau.bench.coordinator.plan;
 

@@ -1,11 +1,9 @@
 package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.progress.PlainProgress.InterimTable;
-import io.fizeau.bench.coordinator.progress.PlainProgress.TimeLeft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,49 +13,50 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A table that is written over in place, with what runs now and the time left below it. Refreshed once a second by a thread of its
- * own, which is cheap beside a fork that measures; all state is guarded by this object's lock.
+ * A progress display that redraws a table in place, followed by the current activity and the remaining time. A daemon
+ * thread refreshes it once a second, which is cheap compared with a measuring fork. All state is guarded by
+ * {@code this}.
  */
-public final class LiveProgress implements Progress {
-    private static final String UP = "\033[%dA\r";
+public final class LiveProgress implements ProgressListener {
+    private static final String CURSOR_UP = "\033[%dA\r";
     private static final String CLEAR_LINE = "\033[K";
     private static final String CLEAR_BELOW = "\033[J";
 
     private final Terminal terminal;
     private final InterimTable table;
-    private final TimeLeft timeLeft;
-    private final ScheduledExecutorService ticker;
-    private final ScheduledFuture<?> ticks;
+    private final EtaEstimator eta;
+    private final ScheduledExecutorService scheduler;
+    private final ScheduledFuture<?> refreshTask;
     private int rounds;
     private List<String> estimates = List.of();
-    private String now = "";
+    private String activity = "";
     private int drawnLines;
     private boolean isMeasuring;
     private boolean isClosed;
 
     /**
-     * Starts to show.
+     * Starts the display.
      *
-     * @param terminal an interactive one.
+     * @param terminal an interactive terminal.
      */
     public LiveProgress(final Terminal terminal, final RunPlan plan) {
         this.terminal = terminal;
         this.table = new InterimTable(plan.rows());
-        this.timeLeft = new TimeLeft(plan, System::nanoTime);
+        this.eta = new EtaEstimator(plan, System::nanoTime);
         this.rounds = plan.rounds();
-        this.ticker = Executors.newSingleThreadScheduledExecutor(task -> PinnedThreads.daemon("progress", task));
-        this.ticks = ticker.scheduleAtFixedRate(this::draw, 1, 1, TimeUnit.SECONDS);
+        this.scheduler = Executors.newSingleThreadScheduledExecutor(task -> PinnedThreads.newDaemon("progress", task));
+        this.refreshTask = scheduler.scheduleAtFixedRate(this::draw, 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
-    public synchronized void onStep(final String what) {
-        now = what + " ...";
+    public synchronized void onStep(final String description) {
+        activity = description + " ...";
         draw();
     }
 
     @Override
-    public synchronized void onDetail(final String what) {
-        now = what;
+    public synchronized void onDetail(final String description) {
+        activity = description;
         draw();
     }
 
@@ -69,18 +68,18 @@ public final class LiveProgress implements Progress {
     }
 
     @Override
-    public synchronized void onFork(final int index, final int round, final Row fork) {
-        now = "round " + (round + 1) + '/' + rounds + "  " + fork;
+    public synchronized void onFork(final int index, final int round, final PlannedRow fork) {
+        activity = "round " + (round + 1) + '/' + rounds + "  " + fork;
         isMeasuring = true;
-        timeLeft.onForkStart();
+        eta.onForkStart();
         draw();
     }
 
     @Override
-    public synchronized void onGroup(final int round, final List<Row> rows) {
-        now = "round " + (round + 1) + '/' + rounds + "  " + Progress.groupName(rows);
+    public synchronized void onGroup(final int round, final List<PlannedRow> rows) {
+        activity = "round " + (round + 1) + '/' + rounds + "  " + ProgressListener.groupName(rows);
         isMeasuring = true;
-        timeLeft.onStart(rows.size());
+        eta.onStart(rows.size());
         draw();
     }
 
@@ -89,20 +88,21 @@ public final class LiveProgress implements Progress {
         erase();
         this.estimates = estimates;
         this.rounds = rounds;
-        timeLeft.replan(forks);
+        eta.replan(forks);
         draw();
     }
 
     @Override
-    public synchronized void onResult(final Row fork, final String metric, final double value, final String unit) {
-        timeLeft.onForkEnd();
+    public synchronized void onResult(
+            final PlannedRow fork, final String metric, final double value, final String unit) {
+        eta.onForkEnd();
         table.add(fork, value, unit);
         draw();
     }
 
     @Override
-    public synchronized void onFailure(final Row fork, final String reason) {
-        timeLeft.onForkEnd();
+    public synchronized void onFailure(final PlannedRow fork, final String reason) {
+        eta.onForkEnd();
         table.addFailure(fork);
         onNote("FAILED  " + fork + ": " + reason);
     }
@@ -116,8 +116,8 @@ public final class LiveProgress implements Progress {
     public synchronized void close() {
         if (!isClosed) {
             isClosed = true;
-            ticks.cancel(false);
-            ticker.shutdownNow();
+            refreshTask.cancel(false);
+            scheduler.shutdownNow();
             erase();
         }
     }
@@ -131,23 +131,24 @@ public final class LiveProgress implements Progress {
         lines.add(status());
         final StringBuilder text = new StringBuilder();
         if (drawnLines > 0) {
-            text.append(String.format(Locale.ROOT, UP, drawnLines));
+            text.append(String.format(Locale.ROOT, CURSOR_UP, drawnLines));
         }
-        lines.forEach(line -> text.append(terminal.fit(line)).append(CLEAR_LINE).append('\n'));
+        lines.forEach(
+                line -> text.append(terminal.truncate(line)).append(CLEAR_LINE).append('\n'));
         drawnLines = lines.size();
         terminal.out().print(text);
     }
 
     private String status() {
-        final String left = TimeLeft.format(timeLeft.left());
+        final String remaining = EtaEstimator.format(eta.remaining());
         return isMeasuring
-                ? String.format(Locale.ROOT, "[%d/%d, %s left] %s", timeLeft.finished(), timeLeft.forks(), left, now)
-                : String.format(Locale.ROOT, "[then %s of rounds] %s", left, now);
+                ? String.format(Locale.ROOT, "[%d/%d, %s left] %s", eta.finished(), eta.forks(), remaining, activity)
+                : String.format(Locale.ROOT, "[rounds will take %s] %s", remaining, activity);
     }
 
     private void erase() {
         if (drawnLines > 0) {
-            terminal.out().print(String.format(Locale.ROOT, UP, drawnLines) + CLEAR_BELOW);
+            terminal.out().print(String.format(Locale.ROOT, CURSOR_UP, drawnLines) + CLEAR_BELOW);
             drawnLines = 0;
         }
     }

@@ -1,56 +1,46 @@
 package io.fizeau.bench.coordinator.progress;
 
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.coordinator.plan.Row;
-import io.fizeau.bench.coordinator.progress.PlainProgress.TimeLeft;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Lines that stay: one for each probe of a sweep, with what it led to, for that is the way the search went. Used by one thread. */
-public final class SweepProgress implements Progress {
+/**
+ * Append-only progress output for a sweep: one line per probe with its verdict, which traces the search. Used by one
+ * thread.
+ */
+public final class SweepProgress implements ProgressListener {
     private static final String CLEAR_LINE = "\r\033[K";
 
     private final Terminal terminal;
-    private Duration left = Duration.ZERO;
+    private Duration remaining = Duration.ZERO;
     private boolean isDetailShown;
 
-    /**
-     * Creates it.
-     *
-     * @param terminal where lines go.
-     */
+    /** Creates the progress output for a terminal. */
     public SweepProgress(final Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /**
-     * How long the rest will take.
-     *
-     * @param time a guess, for how many probes there will be follows from what they show.
-     */
-    public void onLeft(final Duration time) {
-        left = time;
+    /** Updates the remaining time. It is an estimate, because the number of probes depends on their results. */
+    public void onRemainingTime(final Duration time) {
+        remaining = time;
     }
 
-    /**
-     * What a probe led to. Ends the line that {@link #onFork} began.
-     *
-     * @param verdict one phrase.
-     */
+    /** Prints the verdict of a probe, which ends the line that {@link #onFork} began. */
     public void onVerdict(final String verdict) {
         terminal.out().println(verdict);
     }
 
     @Override
-    public void onStep(final String what) {
+    public void onStep(final String description) {
         clearDetail();
-        terminal.out().println(what + " ...");
+        terminal.out().println(description + " ...");
     }
 
     @Override
-    public void onDetail(final String what) {
+    public void onDetail(final String description) {
         if (terminal.isInteractive()) {
-            terminal.out().print(CLEAR_LINE + terminal.fit(what));
+            terminal.out().print(CLEAR_LINE + terminal.truncate(description));
             isDetailShown = true;
         }
     }
@@ -62,13 +52,14 @@ public final class SweepProgress implements Progress {
     }
 
     @Override
-    public void onFork(final int index, final int round, final Row fork) {
+    public void onFork(final int index, final int round, final PlannedRow fork) {
         clearDetail();
-        terminal.out().printf(Locale.ROOT, "[%d, about %s left] %s ... ", index + 1, TimeLeft.format(left), fork);
+        terminal.out()
+                .printf(Locale.ROOT, "[%d, about %s left] %s ... ", index + 1, EtaEstimator.format(remaining), fork);
     }
 
     @Override
-    public void onFailure(final Row fork, final String reason) {
+    public void onFailure(final PlannedRow fork, final String reason) {
         onVerdict("FAILED: " + reason);
     }
 

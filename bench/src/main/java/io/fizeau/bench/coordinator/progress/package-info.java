@@ -1,4 +1,4 @@
-/** Shows a person how far a run has come. */
+/** Progress output for runs and sweeps. */
 @NullMarked
 package io.fizeau.bench.coordinator.progress;
 

@@ -31,115 +31,109 @@ import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * JMH's own JSON, made by JMH's own writer: raw data by fork and iteration, percentiles and scores over all forks, exactly as if
- * JMH had run them in one go.
+ * Produces JMH's JSON format with JMH's own writer. Raw data, percentiles and scores over all forks are exactly as if
+ * JMH had run the forks in one invocation.
  */
 public final class JmhJson {
-    /** The start of the option for the number of frames after which JMH resets the stream from a fork. */
-    public static final String LINK_RESETS = "-Djmh.link.resetEach=";
+    /** The prefix of the JVM option that sets after how many frames JMH resets the stream from a fork. */
+    public static final String LINK_RESET_OPTION = "-Djmh.link.resetEach=";
 
     private static final JsonFactory JSON = new JsonFactory();
 
     private JmhJson() {}
 
     /**
-     * Joins the forks of one row that were run one at a time.
+     * Merges the separately run forks of one row into one result with the total fork count.
      *
-     * @param forks the results of each, in the order run; not empty.
-     * @param moreParams parameters of the row that JMH does not know.
-     * @return one result whose parameters say how many forks there are.
+     * @param forks the results in execution order; not empty.
+     * @param extraParams the row's parameters that JMH does not know.
      */
-    public static RunResult merge(final Collection<BenchmarkResult> forks, final Map<String, String> moreParams) {
-        final BenchmarkParams one = forks.iterator().next().getParams();
-        return new RunResult(withForks(one, forks.size(), moreParams), forks);
+    public static RunResult merge(final Collection<BenchmarkResult> forks, final Map<String, String> extraParams) {
+        final BenchmarkParams params = forks.iterator().next().getParams();
+        return new RunResult(withForks(params, forks.size(), extraParams), forks);
     }
 
     /**
-     * The same result, with all that follows from its iterations computed once. JMH computes every secondary result of an iteration anew for
-     * each one that it writes, and a fork has fifty.
-     *
-     * @param result as JMH gave it.
-     * @return what is written several times faster.
+     * Returns an equal result whose derived values are computed once, which makes writing it several times faster. JMH
+     * otherwise recomputes all secondary results of an iteration for each one that it writes, and a fork has about
+     * fifty.
      */
-    public static RunResult computed(final RunResult result) {
-        return computed(result, iteration -> List.of());
+    public static RunResult memoize(final RunResult result) {
+        return memoize(result, iteration -> List.of());
     }
 
     /**
-     * Like {@link #computed(RunResult)}, with additional secondary results.
+     * Like {@link #memoize(RunResult)}, with additional secondary results.
      *
-     * @param more returns those of an iteration, given its index in the fork.
+     * @param extraResults returns those of an iteration, given its index in the fork.
      */
-    public static RunResult computed(final RunResult result, final IntFunction<List<Result<?>>> more) {
+    public static RunResult memoize(final RunResult result, final IntFunction<List<Result<?>>> extraResults) {
         return new RunResult(
                 result.getParams(),
                 result.getBenchmarkResults().stream()
-                        .map(fork -> computed(fork, more))
+                        .map(fork -> memoize(fork, extraResults))
                         .toList());
     }
 
-    private static BenchmarkResult computed(final BenchmarkResult fork, final IntFunction<List<Result<?>>> more) {
+    private static BenchmarkResult memoize(
+            final BenchmarkResult fork, final IntFunction<List<Result<?>>> extraResults) {
         final List<IterationResult> iterations = new ArrayList<>();
         fork.getIterationResults()
-                .forEach(each -> iterations.add(new ComputedIteration(each, more.apply(iterations.size()))));
-        final BenchmarkResult computed = new BenchmarkResult(fork.getParams(), iterations, fork.getMetadata());
-        fork.getBenchmarkResults().values().forEach(computed::addBenchmarkResult);
-        return computed;
+                .forEach(iteration ->
+                        iterations.add(new MemoizedIterationResult(iteration, extraResults.apply(iterations.size()))));
+        final BenchmarkResult memoized = new BenchmarkResult(fork.getParams(), iterations, fork.getMetadata());
+        fork.getBenchmarkResults().values().forEach(memoized::addBenchmarkResult);
+        return memoized;
     }
 
     /** Returns a fork with one iteration that aggregates all of its own. Many time slices are costly to keep and to write. */
-    public static BenchmarkResult condensed(final BenchmarkResult fork) {
+    public static BenchmarkResult condense(final BenchmarkResult fork) {
         final IterationParams slices = fork.getParams().getMeasurement();
-        final IterationParams whole = new IterationParams(
+        final IterationParams combined = new IterationParams(
                 slices.getType(),
                 1,
                 new TimeValue(
                         slices.getTime().getTime() * slices.getCount(),
                         slices.getTime().getTimeUnit()),
                 slices.getBatchSize());
-        final BenchmarkParams params = with(fork.getParams(), 1, whole, Map.of());
-        final IterationResult iteration = new IterationResult(params, whole, null);
+        final BenchmarkParams params = with(fork.getParams(), 1, combined, Map.of());
+        final IterationResult iteration = new IterationResult(params, combined, null);
         iteration.addResult(fork.getPrimaryResult());
         fork.getSecondaryResults().values().stream()
                 .filter(result -> !result.getRole().isDerivative())
                 .forEach(iteration::addResult);
-        return new BenchmarkResult(params, List.of(new ComputedIteration(iteration, List.of())), fork.getMetadata());
+        return new BenchmarkResult(
+                params, List.of(new MemoizedIterationResult(iteration, List.of())), fork.getMetadata());
     }
 
     /**
-     * The parameters of a fork without what differs from run to run.
-     *
-     * @param params the parameters.
-     * @return the same without the places of the fork's notes, its traces, its plug-ins and its class archive.
+     * Returns a fork's parameters without the JVM options that vary between runs, such as the paths of its notes,
+     * traces, plug-ins and CDS archive.
      */
-    public static BenchmarkParams comparable(final BenchmarkParams params) {
+    public static BenchmarkParams normalize(final BenchmarkParams params) {
         return withForks(params, params.getForks(), Map.of());
     }
 
-    /**
-     * Writes one result without what only takes place: white space, and the {@code .0} of whole numbers.
-     *
-     * @return a JSON object in one line.
-     */
+    /** Returns a result as a one-line JSON object, without whitespace and without the {@code .0} of whole numbers. */
     static String format(final RunResult result) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8)) {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
         }
         final StringWriter compact = new StringWriter();
-        try (JsonParser from = JSON.createParser(bytes.toByteArray());
-                JsonGenerator to = JSON.createGenerator(compact)) {
-            // JMH writes an array, here of one.
-            from.nextToken();
-            from.nextToken();
+        try (JsonParser parser = JSON.createParser(bytes.toByteArray());
+                JsonGenerator generator = JSON.createGenerator(compact)) {
+            // Skips the start of JMH's single-element array.
+            parser.nextToken();
+            parser.nextToken();
             do {
-                if (from.currentToken() == JsonToken.VALUE_NUMBER_FLOAT && isWhole(from.getDoubleValue())) {
-                    to.writeNumber((long) from.getDoubleValue());
+                if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT && isWhole(parser.getDoubleValue())) {
+                    generator.writeNumber((long) parser.getDoubleValue());
                 } else {
-                    to.copyCurrentEvent(from);
+                    generator.copyCurrentEvent(parser);
                 }
-                from.nextToken();
-            } while (!to.getOutputContext().inRoot());
+                parser.nextToken();
+            } while (!generator.getOutputContext().inRoot());
         } catch (final IOException e) {
             throw new IllegalStateException("JMH's JSON cannot be read", e);
         }
@@ -147,27 +141,25 @@ public final class JmhJson {
     }
 
     /**
-     * Joins what {@link #format} gave, which is dear for a whole run and cheap for the one row that changed.
-     *
-     * @param objects JSON objects.
-     * @return a JSON array with one line for each object.
+     * Joins objects from {@link #format} into a JSON array with one per line. Formatting is expensive, so callers
+     * reformat only the row that changed.
      */
     static String array(final Collection<String> objects) {
         return "[" + String.join(",\n", objects) + "]\n";
     }
 
-    /** One iteration. Immutable once it is made. */
-    @SuppressWarnings({"rawtypes", "serial"}) // as JMH has it; never serialised
-    private static final class ComputedIteration extends IterationResult {
+    /** An iteration result that caches its aggregates. Immutable after construction. */
+    @SuppressWarnings({"rawtypes", "serial"}) // inherited from JMH; never serialised
+    private static final class MemoizedIterationResult extends IterationResult {
         private final transient Result primary;
         private final transient Map<String, Result> secondary;
 
-        ComputedIteration(final IterationResult iteration, final List<Result<?>> more) {
+        MemoizedIterationResult(final IterationResult iteration, final List<Result<?>> extraResults) {
             super(iteration.getBenchmarkParams(), iteration.getParams(), iteration.getMetadata());
             addResults(iteration.getRawPrimaryResults());
             addResults(iteration.getRawSecondaryResults().values());
             this.primary = iteration.getPrimaryResult();
-            more.forEach(this::addResult);
+            extraResults.forEach(this::addResult);
             this.secondary = super.getSecondaryResults();
         }
 
@@ -187,17 +179,17 @@ public final class JmhJson {
     }
 
     private static BenchmarkParams withForks(
-            final BenchmarkParams params, final int forks, final Map<String, String> moreParams) {
-        return with(params, forks, params.getMeasurement(), moreParams);
+            final BenchmarkParams params, final int forks, final Map<String, String> extraParams) {
+        return with(params, forks, params.getMeasurement(), extraParams);
     }
 
     private static BenchmarkParams with(
             final BenchmarkParams params,
             final int forks,
             final IterationParams measurement,
-            final Map<String, String> moreParams) {
+            final Map<String, String> extraParams) {
         final WorkloadParams workload = new WorkloadParams();
-        moreParams.forEach((name, value) -> workload.put(name, value, 0));
+        extraParams.forEach((name, value) -> workload.put(name, value, 0));
         for (final String key : params.getParamsKeys()) {
             workload.put(key, params.getParam(key), 0);
         }
@@ -217,7 +209,7 @@ public final class JmhJson {
                 params.getTimeUnit(),
                 params.getOpsPerInvocation(),
                 params.getJvm(),
-                withoutNotes(params.getJvmArgs()),
+                withoutHarnessOptions(params.getJvmArgs()),
                 params.getJdkVersion(),
                 params.getVmName(),
                 params.getVmVersion(),
@@ -225,15 +217,15 @@ public final class JmhJson {
                 params.getTimeout());
     }
 
-    /** Where a fork leaves its notes and its traces, and where it finds plug-ins and classes, is no part of what was measured. */
-    private static List<String> withoutNotes(final Collection<String> jvmArgs) {
+    /** Removes the options that configure the harness and are not part of what was measured. */
+    private static List<String> withoutHarnessOptions(final Collection<String> jvmArgs) {
         return jvmArgs.stream()
-                .filter(argument -> !argument.startsWith("-D" + BenchProperties.NOTES + '=')
-                        && !argument.startsWith("-D" + BenchProperties.WARM_UP_LIMIT_MS + '=')
+                .filter(argument -> !argument.startsWith("-D" + BenchProperties.NOTES_PROPERTY + '=')
+                        && !argument.startsWith("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '=')
                         && !argument.startsWith("-D" + SliceSettings.PROPERTY + '=')
-                        && !argument.startsWith(LINK_RESETS)
-                        && !BenchmarkJvm.mapsClasses(argument)
-                        && !argument.startsWith("-D" + TraceSettings.DIRECTORY + '=')
+                        && !argument.startsWith(LINK_RESET_OPTION)
+                        && !BenchmarkJvm.isCdsFlag(argument)
+                        && !argument.startsWith("-D" + TraceSettings.DIRECTORY_PROPERTY + '=')
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();
     }

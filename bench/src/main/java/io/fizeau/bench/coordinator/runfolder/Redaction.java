@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.fizeau.bench.common.settings.LaunchSettings.UserIdentity;
+import io.fizeau.bench.common.settings.UserIdentity;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -25,24 +25,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Leaves out of a run folder who ran it and where: names of hosts, the user's name, the paths of the user's home and of the working
- * directory, the numbers of containers, what the kernel was told of its first process. A name counts where it stands as a word. In JSON only texts are changed, never names of fields, numbers, or what {@code results} goes by.
- * Immutable and thread-safe.
+ * Removes identifying data from a run folder: host names, user names, the paths of the home and working directories,
+ * container IDs, and the init arguments on the kernel command line. Names match only as whole words. In JSON, only
+ * string values change; keys, numbers and the identifiers that {@code results} relies on do not. Immutable and
+ * thread-safe.
  */
 public final class Redaction {
-    /** Changes nothing. */
+    /** The redaction that changes nothing. */
     public static final Redaction NONE = new Redaction(List.of(), List.of());
 
     private static final String HOST = "<host>";
     private static final String USER = "<user>";
     private static final String HOME = "~";
-    private static final String HERE = ".";
-    /** It names nobody, and is a word of every kernel's command line. */
+    private static final String WORKING_DIRECTORY = ".";
+    /** Not redacted: it identifies no person, and occurs in every kernel command line. */
     private static final String ROOT = "root";
 
     private static final String LOCALHOST = "localhost";
 
-    /** Fields by which a reader finds its way: a host called tcp must not rename a transport. Of these only paths are left out. */
+    /**
+     * The fields that readers use as keys: a host named tcp must not rename a transport. Only paths are redacted in
+     * them.
+     */
     private static final Set<String> IDENTIFIERS = Set.of(
             "schema",
             "profile",
@@ -53,7 +57,7 @@ public final class Redaction {
             "variant",
             "baseline",
             "guarantees",
-            "regime",
+            "waitStrategy",
             "verdict",
             "file",
             "benchmark",
@@ -62,42 +66,42 @@ public final class Redaction {
             "scoreUnit");
 
     /**
-     * What a field of its own says about who runs the machine: the container's number, and behind the kernel's own words the first
-     * process and its arguments.
+     * The replacements for specific host fields: the container ID, and the init process and its arguments on the kernel
+     * command line.
      */
-    private static final Map<String, Replacement> OF_THE_HOST = Map.of(
+    private static final Map<String, Replacement> HOST_FIELD_REPLACEMENTS = Map.of(
             "cgroup",
             new Replacement(Pattern.compile("[^/;]*/[0-9a-f]{32,}"), "<id>"),
             "kernelCommandLine",
             new Replacement(Pattern.compile(" (rd)?init=\\S+| -- .*"), ""));
 
     private static final JsonMapper JSON = JsonMapper.builder()
-            // Every digit that JMH wrote stays.
+            // Preserves every digit that JMH wrote.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
 
     private final List<Replacement> paths;
-    private final List<Replacement> all;
+    private final List<Replacement> pathsAndNames;
 
     private Redaction(final List<Replacement> paths, final List<Replacement> names) {
         this.paths = paths;
-        this.all = new ArrayList<>(paths);
-        all.addAll(names);
+        this.pathsAndNames = new ArrayList<>(paths);
+        pathsAndNames.addAll(names);
     }
 
     /**
-     * What to leave out.
+     * Creates a redaction.
      *
-     * @param hostNames of this host and of others that were named; empty ones and {@code localhost} are passed over.
+     * @param hostNames the names of all hosts; empty ones and {@code localhost} are ignored.
      * @param users the accounts on all hosts.
      */
     public static Redaction of(final Collection<String> hostNames, final UserIdentity... users) {
         final List<Replacement> paths = new ArrayList<>();
-        final String here = Path.of("").toAbsolutePath().toString();
-        if (Stream.of(users).noneMatch(user -> here.equals(user.home()))) {
-            // First, because it may be inside the user's home. It may be as short as /app, which /opt/app only ends
-            // with.
-            addPath(paths, "(?<![A-Za-z0-9_])", here, HERE);
+        final String workingDirectory = Path.of("").toAbsolutePath().toString();
+        if (Stream.of(users).noneMatch(user -> workingDirectory.equals(user.home()))) {
+            // Goes first, because it may be inside the user's home. The lookbehind keeps /app from matching in
+            // /opt/app.
+            addPath(paths, "(?<![A-Za-z0-9_])", workingDirectory, WORKING_DIRECTORY);
         }
         Stream.of(users).forEach(user -> addPath(paths, "", user.home(), HOME));
         final List<Replacement> names = new ArrayList<>();
@@ -105,7 +109,7 @@ public final class Redaction {
                 .map(String::strip)
                 .filter(name -> !name.isEmpty() && !name.startsWith(LOCALHOST))
                 .distinct()
-                // A name with its domain before the name alone.
+                // Replaces a fully qualified name before its short form.
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .forEach(name -> names.add(Replacement.ofWord(name, HOST)));
         for (final UserIdentity user : users) {
@@ -117,70 +121,58 @@ public final class Redaction {
     }
 
     private static void addPath(
-            final List<Replacement> paths, final String before, final String path, final String by) {
+            final List<Replacement> paths, final String prefixPattern, final String path, final String substitute) {
         if (path.length() > 1) {
-            paths.add(new Replacement(Pattern.compile(before + Pattern.quote(path) + "(?![A-Za-z0-9_])"), by));
+            paths.add(new Replacement(
+                    Pattern.compile(prefixPattern + Pattern.quote(path) + "(?![A-Za-z0-9_])"), substitute));
         }
     }
 
-    /**
-     * Changes a text for people.
-     *
-     * @param text any.
-     * @return the same without the names.
-     */
-    public String text(final String text) {
-        return apply(all, text);
+    /** Returns plain text with all names and paths redacted. */
+    public String input(final String input) {
+        return apply(pathsAndNames, input);
     }
 
     /**
-     * Changes a JSON document.
-     *
-     * @param document the text of one.
-     * @return the same without the names; formatted anew, unless nothing is to be changed at all.
+     * Returns a JSON document with all names and paths redacted. It is reformatted unless there is nothing to redact.
      */
     String json(final String document) {
-        if (all.isEmpty()) {
+        if (pathsAndNames.isEmpty()) {
             return document;
         }
         try {
-            // Arrays are JMH's results, which are for programs; the rest is for people too.
+            // Arrays are JMH results, which only programs read. Other documents are pretty-printed.
             final ObjectWriter writer =
                     document.startsWith("[") ? JSON.writer() : JSON.writerWithDefaultPrettyPrinter();
-            final JsonNode root = redacted("", JSON.readTree(document));
+            final JsonNode root = redact("", JSON.readTree(document));
             if (root instanceof ObjectNode object && root.path("name").isTextual()) {
                 // At the top level this is a host's name, not an identifier.
-                object.put("name", text(root.path("name").asText()));
+                object.put("name", input(root.path("name").asText()));
             }
             return writer.writeValueAsString(root) + '\n';
         } catch (final JsonProcessingException e) {
-            throw new IllegalStateException("what is to be redacted is no JSON", e);
+            throw new IllegalStateException("the document to redact is not JSON", e);
         }
     }
 
-    /**
-     * Changes what is written for people, line by line.
-     *
-     * @param to where it goes.
-     * @return a stream to write to instead.
-     */
-    public OutputStream filter(final OutputStream to) {
-        return all.isEmpty() ? to : new Lines(to);
+    /** Returns a stream that redacts plain text line by line and writes it to the target. */
+    public OutputStream filter(final OutputStream target) {
+        return pathsAndNames.isEmpty() ? target : new RedactingOutputStream(target);
     }
 
-    private JsonNode redacted(final String field, final JsonNode node) {
+    private JsonNode redact(final String field, final JsonNode node) {
         if (node instanceof ObjectNode object) {
             for (final Map.Entry<String, JsonNode> entry : object.properties()) {
-                entry.setValue(redacted(entry.getKey(), entry.getValue()));
+                entry.setValue(redact(entry.getKey(), entry.getValue()));
             }
         } else if (node instanceof ArrayNode array) {
             for (int i = 0; i < array.size(); i++) {
-                array.set(i, redacted(field, array.get(i)));
+                array.set(i, redact(field, array.get(i)));
             }
         } else if (node.isTextual()) {
-            final String named = apply(IDENTIFIERS.contains(field) ? paths : all, node.textValue());
-            final Replacement ofHost = OF_THE_HOST.get(field);
-            return TextNode.valueOf(ofHost == null ? named : apply(List.of(ofHost), named));
+            final String value = apply(IDENTIFIERS.contains(field) ? paths : pathsAndNames, node.textValue());
+            final Replacement hostReplacement = HOST_FIELD_REPLACEMENTS.get(field);
+            return TextNode.valueOf(hostReplacement == null ? value : apply(List.of(hostReplacement), value));
         }
         return node;
     }
@@ -188,35 +180,35 @@ public final class Redaction {
     private static String apply(final List<Replacement> replacements, final String text) {
         String result = text;
         for (final Replacement replacement : replacements) {
-            result = replacement.pattern.matcher(result).replaceAll(replacement.by);
+            result = replacement.pattern.matcher(result).replaceAll(replacement.substitute);
         }
         return result;
     }
 
     /**
-     * What is left out, and what stands in its place.
+     * A pattern and its substitute.
      *
-     * @param pattern of it.
-     * @param by a text without special characters.
+     * @param substitute a text without characters that are special in a regex replacement.
      */
-    private record Replacement(Pattern pattern, String by) {
-        static Replacement ofWord(final String word, final String by) {
-            return new Replacement(Pattern.compile("(?<![A-Za-z0-9_])" + Pattern.quote(word) + "(?![A-Za-z0-9_])"), by);
+    private record Replacement(Pattern pattern, String substitute) {
+        static Replacement ofWord(final String word, final String substitute) {
+            return new Replacement(
+                    Pattern.compile("(?<![A-Za-z0-9_])" + Pattern.quote(word) + "(?![A-Za-z0-9_])"), substitute);
         }
     }
 
-    /** Holds back the last line until it is whole. */
-    private final class Lines extends FilterOutputStream {
+    /** A stream that buffers each line until it is complete. */
+    private final class RedactingOutputStream extends FilterOutputStream {
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-        Lines(final OutputStream to) {
-            super(to);
+        RedactingOutputStream(final OutputStream target) {
+            super(target);
         }
 
         @Override
-        public void write(final int one) throws IOException {
-            line.write(one);
-            if (one == '\n') {
+        public void write(final int octet) throws IOException {
+            line.write(octet);
+            if (octet == '\n') {
                 writeLine();
             }
         }
@@ -228,7 +220,7 @@ public final class Redaction {
         }
 
         private void writeLine() throws IOException {
-            out.write(text(line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
+            out.write(input(line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
             line.reset();
         }
     }

@@ -1,10 +1,8 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import io.fizeau.bench.coordinator.runfolder.Manifest.FarManifest;
-import io.fizeau.bench.protocol.ForkFiles.AtomicFile;
+import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,11 +26,11 @@ import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 
 /**
- * The folder of one run. Every file appears in it whole or not at all: it is written aside and then moved, so that whoever reads
- * while the run goes on, or after it was killed, never sees half a file. Used by one thread.
+ * The output directory of one run. Files are written atomically, so a reader never sees a partial file, even during the
+ * run or after it was killed. Used by one thread.
  *
- * <p>A method that writes throws an {@link UncheckedIOException} if it cannot, such as on a full disk; its message names the file and the
- * reason. The file is then as it was before.
+ * <p>Methods that write throw an {@link UncheckedIOException} with the file name and the reason if they fail, for
+ * example on a full disk. The file then keeps its previous content.
  */
 public final class RunFolder {
     /** The file with the resolved experiment. */
@@ -41,10 +39,10 @@ public final class RunFolder {
     /** The directory with a directory of traces for each fork. */
     public static final String TRACES = "traces";
 
-    /** As much as the files of a fork and the manifest take in a long run. */
+    /** Enough for the files of one fork and the manifest of a long run. */
     private static final int RESERVE_BYTES = 256 << 10;
 
-    private static final String RESERVE = "reserve.tmp";
+    private static final String RESERVE_FILE = "reserve.tmp";
 
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final DateTimeFormatter TIME =
@@ -53,9 +51,9 @@ public final class RunFolder {
 
     private final Path path;
     private final Redaction redaction;
-    private final Map<Object, String> merged = new LinkedHashMap<>();
-    private int farManifests;
-    private boolean keepsTraces;
+    private final Map<Object, String> mergedJsonByRow = new LinkedHashMap<>();
+    private int remoteManifestCount;
+    private boolean isTracing;
 
     private RunFolder(final Path path, final Redaction redaction) {
         this.path = path;
@@ -63,31 +61,30 @@ public final class RunFolder {
     }
 
     /**
-     * Checks a label, which becomes part of a directory's name.
+     * Validates and returns a label, which becomes part of a directory name.
      *
-     * @param label what the user calls the run.
-     * @throws TransportException if it does not fit; the message says what does.
+     * @throws TransportException if the label is invalid.
      */
     public static String checkedLabel(final String label) {
         if (!LABEL.matcher(label).matches()) {
             throw TransportException.badRequest("--label '" + label
-                    + "' is not allowed: it takes up to 64 letters, digits, dots, dashes and underscores,"
+                    + "' is not allowed: use up to 64 letters, digits, dots, dashes and underscores,"
                     + " starting with a letter or digit");
         }
         return label;
     }
 
-    /** {@return what the folder of a run is called} */
+    /** Returns the directory name of a run. */
     public static String name(final Instant startedAt, final String label) {
         return TIME.format(startedAt) + '-' + label;
     }
 
     /**
-     * Checks whether run folders can be made in a directory, and changes nothing.
+     * Checks that run folders can be created in a directory, without changing anything.
      *
-     * @param runs where run folders are to be kept; it may not exist yet.
-     * @throws TransportException if it is no directory or this user may not write there.
-     * @throws UncheckedIOException if its disk is full.
+     * @param runs the parent directory of run folders; it need not exist yet.
+     * @throws TransportException if it is not a writable directory.
+     * @throws UncheckedIOException if the disk is full.
      */
     public static void check(final Path runs) {
         Path existing = runs.toAbsolutePath().normalize();
@@ -95,9 +92,9 @@ public final class RunFolder {
             existing = existing.getParent();
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw TransportException.badRequest("run folders cannot be made in " + runs + ": " + existing
-                    + (Files.isDirectory(existing) ? " cannot be written to" : " is no directory")
-                    + "; choose another place with --out");
+            throw TransportException.badRequest("cannot create run folders in " + runs + ": " + existing
+                    + (Files.isDirectory(existing) ? " is not writable" : " is not a directory")
+                    + "; choose another directory with --out");
         }
         try {
             final long freeBytes = Files.getFileStore(existing).getUsableSpace();
@@ -106,34 +103,30 @@ public final class RunFolder {
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(
-                    "run folders cannot be made in " + runs + ": " + reason(e)
-                            + "; free some space, or choose another place with --out",
+                    "cannot create run folders in " + runs + ": " + reason(e)
+                            + "; free some space, or choose another directory with --out",
                     e);
         }
     }
 
     /**
-     * Makes the folder of a new run.
+     * Creates an empty run folder without redaction.
      *
-     * @param runs where run folders are kept; made if it is missing.
-     * @param startedAt when the run starts.
-     * @param label a checked label.
-     * @return the folder, new and empty.
-     * @throws TransportException if none can be made there, see {@link #check}.
+     * @param runs the parent directory; created if it is missing.
+     * @param label a label that passed {@link #checkedLabel}.
+     * @throws TransportException if {@link #check} fails.
      */
     public static RunFolder create(final Path runs, final Instant startedAt, final String label) {
         return create(runs, startedAt, label, Redaction.NONE);
     }
 
     /**
-     * Makes the folder of a new run.
+     * Creates an empty run folder.
      *
-     * @param runs where run folders are kept; made if it is missing.
-     * @param startedAt when the run starts.
-     * @param label a checked label.
-     * @param redaction what is left out of all its files.
-     * @return the folder, new and empty.
-     * @throws TransportException if none can be made there, see {@link #check}.
+     * @param runs the parent directory; created if it is missing.
+     * @param label a label that passed {@link #checkedLabel}.
+     * @param redaction the redaction to apply to all its files.
+     * @throws TransportException if {@link #check} fails.
      */
     public static RunFolder create(
             final Path runs, final Instant startedAt, final String label, final Redaction redaction) {
@@ -148,7 +141,7 @@ public final class RunFolder {
                     Files.createDirectory(path.resolve("jmh"));
                     return new RunFolder(path, redaction);
                 } catch (final FileAlreadyExistsException e) {
-                    // Another run with this label started in the same second: the next name.
+                    // Another run with this label started in the same second, so try the next suffix.
                     if (attempt == 100) {
                         throw e;
                     }
@@ -159,78 +152,61 @@ public final class RunFolder {
         }
     }
 
-    /** Sets some space aside, so that what was measured last and the manifest still fit on a disk that fills up meanwhile. */
+    /** Reserves disk space, so that the last results and the manifest can still be written if the disk fills up. */
     public void reserveSpace() {
-        move(RESERVE, new byte[RESERVE_BYTES]);
+        writeAtomically(RESERVE_FILE, new byte[RESERVE_BYTES]);
     }
 
-    /** Gives that space back. Does nothing if there is none. */
+    /** Releases the reserved disk space, if any. */
     public void releaseSpace() {
         try {
-            Files.deleteIfExists(path.resolve(RESERVE));
+            Files.deleteIfExists(path.resolve(RESERVE_FILE));
         } catch (final IOException ignored) {
-            // Then the next file cannot be written either, and that is said.
+            // The next write then fails too, and reports the error.
         }
     }
 
-    /**
-     * Where it is.
-     *
-     * @return the directory.
-     */
+    /** Returns the directory. */
     public Path path() {
         return path;
     }
 
-    /**
-     * Where JMH's own output goes.
-     *
-     * @return a file that grows while the run goes on.
-     */
+    /** Returns the file to which JMH's output is appended. */
     public Path jmhLog() {
         return path.resolve("jmh.log");
     }
 
-    /**
-     * Where a fork leaves its histograms.
-     *
-     * @return a directory that is made by the first fork that has some.
-     */
+    /** Returns the histogram directory, which is created by the first fork that writes a histogram. */
     public Path histograms() {
         return path.resolve("histograms");
     }
 
-    /** Has forks leave traces of their connections here. */
-    public void keepTraces() {
-        keepsTraces = true;
+    /** Enables connection traces for all subsequent forks. */
+    public void enableTraces() {
+        isTracing = true;
     }
 
     /**
-     * Where a fork leaves the traces of its connections, and its server too.
+     * Returns the directory for the traces of a fork and its server; empty if tracing is disabled. It is created with
+     * the first trace.
      *
-     * @param index the fork's place in the order run.
-     * @return a directory that is made when there is a trace; empty if none are kept.
+     * @param index the fork's position in execution order.
      */
     public Optional<Path> traces(final int index) {
-        return keepsTraces
+        return isTracing
                 ? Optional.of(path.toAbsolutePath().resolve(TRACES).resolve(forkPrefix(index)))
                 : Optional.empty();
     }
 
-    /**
-     * What the names of a fork's files start with.
-     *
-     * @param index the fork's place in the order run.
-     * @return three digits or more.
-     */
+    /** Returns the prefix of a fork's file names: its position in execution order, padded to three digits. */
     public static String forkPrefix(final int index) {
         return String.format(Locale.ROOT, "%03d", index);
     }
 
     /**
-     * Keeps the results of one fork.
+     * Writes the results of one fork.
      *
-     * @param index the fork's place in the order run.
+     * @param index the fork's position in execution order.
      */
     public void writeFork(final int index, final RunResult result) {
         write(
@@ -239,75 +215,69 @@ public final class RunFolder {
     }
 
     /**
-     * Where the results of a fork are.
+     * Returns the path of a fork's result file, relative to the run folder.
      *
-     * @param index the fork's place in the order run.
-     * @return a file, relative to this folder.
+     * @param index the fork's position in execution order.
      */
     public static String forkFile(final int index) {
         return "jmh/" + forkPrefix(index) + ".json";
     }
 
     /**
-     * Writes the merge of all forks so far.
+     * Updates one row in {@code jmh.json}, which merges all forks so far.
      *
-     * @param params of the row that has a new fork, including those that JMH does not know, such as the variant.
-     * @param forks all of its forks, in the order run.
+     * @param params the row's parameters, including those that JMH does not know, such as the variant.
+     * @param forks all forks of the row, in execution order.
      */
     public void writeMerged(
             final String benchmark, final Map<String, String> params, final Collection<BenchmarkResult> forks) {
-        merged.put(List.of(benchmark, params), JmhJson.format(JmhJson.merge(forks, params)));
-        write("jmh.json", JmhJson.array(merged.values()));
+        mergedJsonByRow.put(List.of(benchmark, params), JmhJson.format(JmhJson.merge(forks, params)));
+        write("jmh.json", JmhJson.array(mergedJsonByRow.values()));
     }
 
     /** Writes the resolved experiment, in YAML. */
     public void writeExperiment(final String yaml) {
-        move(EXPERIMENT, redaction.text(yaml));
+        writeAtomically(EXPERIMENT, redaction.input(yaml));
     }
 
-    /** Writes the manifest as it stands. */
-    public void writeManifest(final Manifest manifest) {
+    /** Writes the current state of the manifest. */
+    public void writeManifest(final RunManifest manifest) {
         writeObject("manifest.json", manifest);
     }
 
     /**
-     * Keeps the manifest of a server on another host. The first is {@code manifest.json}, the next one {@code manifest-2.json}.
+     * Stores the manifest of a remote server. The first is named {@code manifest.json}, the second
+     * {@code manifest-2.json}.
      *
-     * @param json its text, as {@link FarManifest#read} gave it.
+     * @param json the text returned by {@link RemoteManifest#read}.
      */
-    public void writeFarManifest(final String json) {
+    public void writeRemoteManifest(final String json) {
         try {
-            Files.createDirectories(path.resolve("far"));
+            Files.createDirectories(path.resolve("remote"));
         } catch (final IOException e) {
-            throw unwritable(path.resolve("far"), e);
+            throw unwritable(path.resolve("remote"), e);
         }
-        farManifests++;
-        write(farManifests == 1 ? "far/manifest.json" : "far/manifest-" + farManifests + ".json", json);
+        remoteManifestCount++;
+        write(
+                remoteManifestCount == 1 ? "remote/manifest.json" : "remote/manifest-" + remoteManifestCount + ".json",
+                json);
     }
 
-    /**
-     * Writes what disturbed the forks so far.
-     *
-     * @param noise all of it.
-     */
+    /** Writes the noise metrics of all forks so far. */
     public void writeNoise(final NoiseFile noise) {
         writeObject("noise.json", noise);
     }
 
-    /**
-     * What is left out of the files of this run.
-     *
-     * @return for files that others write.
-     */
+    /** Returns the redaction of this run, for files that other classes write. */
     public Redaction redaction() {
         return redaction;
     }
 
     /**
-     * Leaves out of a fork's histograms, which it wrote itself, what is to be left out. Only comments are touched. A file of which that
-     * cannot be written is removed.
+     * Redacts the comments in the histogram logs that a fork wrote. Deletes a file if its redacted version cannot be
+     * written.
      *
-     * @param index the fork's place in the order run.
+     * @param index the fork's position in execution order.
      */
     public void redactHistograms(final int index) {
         if (redaction == Redaction.NONE || !Files.isDirectory(histograms())) {
@@ -316,10 +286,10 @@ public final class RunFolder {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(histograms(), forkPrefix(index) + "*")) {
             for (final Path file : files) {
                 final List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8).stream()
-                        .map(line -> line.startsWith("#") ? redaction.text(line) : line)
+                        .map(line -> line.startsWith("#") ? redaction.input(line) : line)
                         .toList();
                 try {
-                    move(path.relativize(file).toString(), String.join("\n", lines) + '\n');
+                    writeAtomically(path.relativize(file).toString(), String.join("\n", lines) + '\n');
                 } catch (final UncheckedIOException e) {
                     Files.delete(file);
                     throw e;
@@ -339,14 +309,14 @@ public final class RunFolder {
     }
 
     private void write(final String file, final String json) {
-        move(file, redaction.json(json));
+        writeAtomically(file, redaction.json(json));
     }
 
-    private void move(final String file, final String text) {
-        move(file, text.getBytes(StandardCharsets.UTF_8));
+    private void writeAtomically(final String file, final String text) {
+        writeAtomically(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void move(final String file, final byte[] bytes) {
+    private void writeAtomically(final String file, final byte[] bytes) {
         try {
             AtomicFile.write(path.resolve(file), bytes);
         } catch (final IOException e) {
@@ -358,32 +328,9 @@ public final class RunFolder {
         return new UncheckedIOException("cannot write " + file + ": " + reason(e), e);
     }
 
-    /** Without the name of the file, which may be a temporary one. */
+    /** Returns the reason without the file name, which may be that of a temporary file. */
     private static String reason(final IOException e) {
-        final String reason = e instanceof FileSystemException known ? known.getReason() : e.getMessage();
+        final String reason = e instanceof FileSystemException fileError ? fileError.getReason() : e.getMessage();
         return reason == null ? e.getClass().getSimpleName() : reason;
-    }
-
-    /**
-     * What {@code noise.json} says: what disturbed each measured iteration of each fork. The record components are the file's field
-     * names; the reader is in {@code results}. Immutable.
-     *
-     * @param schema {@link #SCHEMA}.
-     * @param forks in the order run.
-     */
-    public record NoiseFile(String schema, List<Fork> forks) {
-        /** The version of the form; raised when a reader of the old one would go wrong. */
-        public static final String SCHEMA = "fizeau.noise/1";
-
-        /**
-         * One fork.
-         *
-         * @param index its place in the order run, from 0, as in the manifest.
-         * @param benchmark the benchmark's full name.
-         * @param params its parameters.
-         * @param iterations for each: its number from 1, how long the time between the edges was in ms, and by name the figures of
-         *     the fork, of the server's process and of the host. A figure is a number, or a text that says why it is unavailable.
-         */
-        public record Fork(int index, String benchmark, Map<String, String> params, JsonNode iterations) {}
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 import io.fizeau.results.RunResults;
+import io.fizeau.results.WrittenReport;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.run.ResultsException;
 import java.io.PrintStream;
@@ -12,11 +13,11 @@ public final class RunReports {
     /** Writes the report and prints its path. Only prints an error, because the results are already stored. */
     public static void write(final RunResults results, final PrintStream out) {
         try {
-            final RunResults.WrittenReport report = results.writeReport();
-            report.problems().forEach(problem -> out.println(ControlCharacters.escaped(problem)));
+            final WrittenReport report = results.writeReport();
+            report.problems().forEach(problem -> out.println(ControlCharacters.escape(problem)));
             out.println("Report: " + report.file());
         } catch (final ResultsException e) {
-            out.println("No report: " + ControlCharacters.escaped(String.valueOf(e.getMessage())));
+            out.println("No report: " + ControlCharacters.escape(String.valueOf(e.getMessage())));
         }
     }
 }

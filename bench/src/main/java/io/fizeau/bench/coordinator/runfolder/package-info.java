@@ -1,4 +1,4 @@
-/** Writes what a run leaves behind: the run folder, which {@code results} and notebooks read. */
+/** The run folder: the output files of a run, which {@code results} and notebooks read. */
 @NullMarked
 package io.fizeau.bench.coordinator.runfolder;
 

@@ -2,9 +2,8 @@ package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.Row;
-import io.fizeau.bench.coordinator.runner.OtherBuild.BuildQuestion;
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,112 +17,120 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 /** Checks that another build can measure the rows that this build planned. All checks throw {@link TransportException}. */
 final class BuildCompatibility {
-    private static final long ANSWER_S = 30;
+    private static final long QUERY_TIMEOUT_S = 30;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private BuildCompatibility() {}
 
     /** Returns what the build reports about each transport, by spec. Starts a JVM. */
-    static Map<String, Map<String, Object>> checkTransports(final BuildQuestion question, final List<String> specs) {
-        final List<String> words = new ArrayList<>(List.of(BuildStatement.TRANSPORTS));
-        words.addAll(specs);
-        final Map<String, Object> answer = question.ask(ANSWER_S, test -> {}, words);
-        if (!BuildStatement.form().equals(answer.get("form"))) {
-            throw OtherBuild.refuse(
-                    question.asked(), "serialises its latencies in a format that this build cannot read");
+    static Map<String, Map<String, Object>> checkTransports(final BuildQuery query, final List<String> specs) {
+        final List<String> arguments = new ArrayList<>(List.of(BuildStatement.TRANSPORTS));
+        arguments.addAll(specs);
+        final Map<String, Object> response = query.execute(QUERY_TIMEOUT_S, test -> {}, arguments);
+        if (!BuildStatement.serialForm().equals(response.get("form"))) {
+            throw ExternalBuild.rejection(
+                    query.name(), "serialises its latencies in a format that this build cannot read");
         }
         final Map<String, Map<String, Object>> transports = JSON.convertValue(
-                answer.get(BuildStatement.TRANSPORTS), new TypeReference<Map<String, Map<String, Object>>>() {});
+                response.get(BuildStatement.TRANSPORTS), new TypeReference<Map<String, Map<String, Object>>>() {});
         for (final String spec : specs) {
-            checkTransport(question.asked(), spec, transports.getOrDefault(spec, Map.of("error", "no response")));
+            checkTransport(query.name(), spec, transports.getOrDefault(spec, Map.of("error", "no response")));
         }
         return transports;
     }
 
     /** Returns a warning for each parameter that the build lacks and this run leaves at its default. */
     static List<String> checkBenchmarks(
-            final String build, final Map<String, BenchmarkListEntry> theirs, final List<Row> rows) {
-        final Map<String, BenchmarkListEntry> ours = BenchmarkEntries.installed();
-        final Set<String> said = new LinkedHashSet<>();
-        for (final Row row : rows) {
-            final BenchmarkListEntry here = Objects.requireNonNull(ours.get(row.benchmark()), row.benchmark());
-            final BenchmarkListEntry there = theirs.get(row.benchmark());
+            final String build, final Map<String, BenchmarkListEntry> otherBenchmarks, final List<PlannedRow> rows) {
+        final Map<String, BenchmarkListEntry> localBenchmarks = BenchmarkEntries.installed();
+        final Set<String> warnings = new LinkedHashSet<>();
+        for (final PlannedRow row : rows) {
+            final BenchmarkListEntry localEntry =
+                    Objects.requireNonNull(localBenchmarks.get(row.benchmark()), row.benchmark());
+            final BenchmarkListEntry otherEntry = otherBenchmarks.get(row.benchmark());
             final String name = shortName(row.benchmark());
-            if (there == null) {
-                throw OtherBuild.refuse(
+            if (otherEntry == null) {
+                throw ExternalBuild.rejection(
                         build,
                         "has no benchmark " + name + ": choose others with --suites; it has "
-                                + theirs.keySet().stream()
+                                + otherBenchmarks.keySet().stream()
                                         .map(BuildCompatibility::shortName)
                                         .collect(Collectors.joining(", ")));
             }
-            final String difference = difference(here, there);
+            final String difference = difference(localEntry, otherEntry);
             if (!difference.isEmpty()) {
-                throw OtherBuild.refuse(build, "measures something else by " + name + ": " + difference);
+                throw ExternalBuild.rejection(build, "defines a different benchmark as " + name + ": " + difference);
             }
-            said.addAll(checkParams(build, row, here, there));
+            warnings.addAll(checkParams(build, row, localEntry, otherEntry));
         }
-        return List.copyOf(said);
+        return List.copyOf(warnings);
     }
 
-    /** What a fork is told by this build's list though its own code was generated for the other's. */
-    private static String difference(final BenchmarkListEntry here, final BenchmarkListEntry there) {
-        if (here.getMode() != there.getMode()) {
-            return "mode " + there.getMode() + " there, " + here.getMode() + " here";
+    /**
+     * Compares the settings that a fork takes from this build's benchmark list, although its code was generated for the
+     * other build's.
+     */
+    private static String difference(final BenchmarkListEntry localEntry, final BenchmarkListEntry otherEntry) {
+        if (localEntry.getMode() != otherEntry.getMode()) {
+            return "mode " + otherEntry.getMode() + " in that build, " + localEntry.getMode() + " in this one";
         }
-        if (!here.generatedTarget().equals(there.generatedTarget())) {
-            return "another generated class";
+        if (!localEntry.generatedTarget().equals(otherEntry.generatedTarget())) {
+            return "a different generated class";
         }
-        if (!text(here.getTimeUnit()).equals(text(there.getTimeUnit()))) {
-            return "time unit " + text(there.getTimeUnit()) + " there, " + text(here.getTimeUnit()) + " here";
+        if (!text(localEntry.getTimeUnit()).equals(text(otherEntry.getTimeUnit()))) {
+            return "time unit " + text(otherEntry.getTimeUnit()) + " in that build, " + text(localEntry.getTimeUnit())
+                    + " in this one";
         }
-        if (!text(here.getOperationsPerInvocation()).equals(text(there.getOperationsPerInvocation()))) {
-            return text(there.getOperationsPerInvocation()) + " operations a call there, "
-                    + text(here.getOperationsPerInvocation()) + " here";
+        if (!text(localEntry.getOperationsPerInvocation()).equals(text(otherEntry.getOperationsPerInvocation()))) {
+            return text(otherEntry.getOperationsPerInvocation()) + " operations per invocation in that build, "
+                    + text(localEntry.getOperationsPerInvocation()) + " in this one";
         }
         return "";
     }
 
     private static List<String> checkParams(
-            final String build, final Row row, final BenchmarkListEntry here, final BenchmarkListEntry there) {
-        final Map<String, String[]> ours = here.getParams().orElse(Map.of());
-        final Map<String, String[]> theirs = there.getParams().orElse(Map.of());
+            final String build,
+            final PlannedRow row,
+            final BenchmarkListEntry localEntry,
+            final BenchmarkListEntry otherEntry) {
+        final Map<String, String[]> localParams = localEntry.getParams().orElse(Map.of());
+        final Map<String, String[]> otherParams = otherEntry.getParams().orElse(Map.of());
         final String name = shortName(row.benchmark());
-        for (final String param : theirs.keySet()) {
-            if (!ours.containsKey(param)) {
-                throw OtherBuild.refuse(
+        for (final String param : otherParams.keySet()) {
+            if (!localParams.containsKey(param)) {
+                throw ExternalBuild.rejection(
                         build, "has a parameter " + param + " of " + name + " that this build does not have");
             }
         }
-        final List<String> notes = new ArrayList<>();
-        for (final Map.Entry<String, String[]> param : ours.entrySet()) {
+        final List<String> warnings = new ArrayList<>();
+        for (final Map.Entry<String, String[]> param : localParams.entrySet()) {
             final String value = row.params().get(param.getKey());
-            if (!theirs.containsKey(param.getKey())) {
+            if (!otherParams.containsKey(param.getKey())) {
                 if (!List.of(value).equals(Arrays.asList(param.getValue()))) {
-                    throw OtherBuild.refuse(
+                    throw ExternalBuild.rejection(
                             build,
                             "has no parameter " + param.getKey() + " of " + name + ", and this run sets it to "
                                     + value);
                 }
-                notes.add("build " + build + " has no parameter " + param.getKey() + " in " + name
+                warnings.add("build " + build + " has no parameter " + param.getKey() + " in " + name
                         + "; this build uses its default, " + value);
             }
         }
-        return notes;
+        return warnings;
     }
 
-    private static void checkTransport(final String asked, final String spec, final Map<String, Object> statement) {
-        final Object error = statement.get("error");
+    private static void checkTransport(final String build, final String spec, final Map<String, Object> metadata) {
+        final Object error = metadata.get("error");
         if (error != null) {
-            throw OtherBuild.refuse(asked, "does not have the transport " + spec + ": " + error);
+            throw ExternalBuild.rejection(build, "does not have the transport " + spec + ": " + error);
         }
-        if (!Boolean.TRUE.equals(statement.get("available"))) {
-            throw OtherBuild.refuse(asked, "cannot run " + spec + " here: " + statement.get("reason"));
+        if (!Boolean.TRUE.equals(metadata.get("available"))) {
+            throw ExternalBuild.rejection(build, "cannot run " + spec + " here: " + metadata.get("reason"));
         }
     }
 
     private static String text(final org.openjdk.jmh.util.Optional<?> value) {
-        return value.hasValue() ? String.valueOf(value.get()) : "not given";
+        return value.hasValue() ? String.valueOf(value.get()) : "unset";
     }
 
     private static String shortName(final String benchmark) {

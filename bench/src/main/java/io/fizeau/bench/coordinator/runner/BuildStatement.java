@@ -1,13 +1,14 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.latency.LatencyDistribution;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.tck.KitReport;
-import io.fizeau.core.tck.KitRunner;
+import io.fizeau.core.tck.TckReport;
+import io.fizeau.core.tck.TckRunner;
+import io.fizeau.core.tck.TckTestStatus;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
@@ -23,71 +24,69 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What a build says of itself: what its transports promise, what its conformance kit says of them, in which form its forks hand over
- * results. Of another build it is asked in a process of its own ({@link #main}), with that build's jar first on the class path and this
- * class behind it; so it is one class file, and uses nothing of a build but what it tells of. Stateless.
+ * Reports the properties of a build: the guarantees of its transports, their TCK results, and the serial form of its
+ * fork results. To inspect another build, {@link #main} runs in a separate process with that build's jar ahead of this
+ * class on the class path. It must therefore remain a single class file, and use only the APIs that it reports on.
+ * Stateless.
  */
 public final class BuildStatement {
-    /** The question for transports: followed by their specs. */
+    /** The query for transport metadata, followed by specs. */
     public static final String TRANSPORTS = "transports";
 
-    /** The question for the kit's verdict: followed by a spec. */
-    public static final String KIT = "kit";
+    /** The query for a TCK result, followed by a spec. */
+    public static final String TCK = "tck";
 
-    /** What the last line of an answer begins with; a JSON object follows. */
-    public static final String ANSWER = "fizeau-answer ";
+    /** The prefix of the last line of a response. A JSON object follows it. */
+    public static final String RESPONSE_PREFIX = "fizeau-answer ";
 
-    /** What a line begins with that names a test of the kit as it ends. */
-    public static final String TEST = "fizeau-test ";
+    /** The prefix of a line that names a finished TCK test. */
+    public static final String TEST_PREFIX = "fizeau-test ";
 
     private BuildStatement() {}
 
     /**
-     * Answers one question on standard output.
+     * Runs one query and prints the response to standard output.
      *
-     * @param question {@link #TRANSPORTS} or {@link #KIT}, and specs.
-     * @throws IOException if the answer cannot be written.
+     * @param args {@link #TRANSPORTS} or {@link #TCK}, followed by specs.
+     * @throws IOException if the response cannot be written.
      */
-    public static void main(final String[] question) throws IOException {
-        // The kit's transports may print too.
+    public static void main(final String[] args) throws IOException {
+        // Transports under test may print too.
         final PrintStream out = System.out;
-        final List<String> specs = Arrays.asList(question).subList(1, question.length);
-        final Map<String, Object> answer;
-        if (question[0].equals(KIT)) {
-            answer =
-                    kit(specs.get(0), Thread.currentThread().getContextClassLoader(), test -> out.println(TEST + test));
+        final List<String> specs = Arrays.asList(args).subList(1, args.length);
+        final Map<String, Object> response;
+        if (args[0].equals(TCK)) {
+            response = runTck(
+                    specs.get(0),
+                    Thread.currentThread().getContextClassLoader(),
+                    test -> out.println(TEST_PREFIX + test));
         } else {
-            answer = new LinkedHashMap<>();
-            answer.put("form", form());
+            response = new LinkedHashMap<>();
+            response.put("form", serialForm());
             final Map<String, Object> transports = new LinkedHashMap<>();
             final Transports registry = Transports.installed();
             for (final String spec : specs) {
                 transports.put(spec, transportOrError(registry, spec));
             }
-            answer.put(TRANSPORTS, transports);
+            response.put(TRANSPORTS, transports);
         }
-        out.println(ANSWER + new ObjectMapper().writeValueAsString(answer));
+        out.println(RESPONSE_PREFIX + new ObjectMapper().writeValueAsString(response));
         out.flush();
         // A transport may have left a thread behind.
         System.exit(0);
     }
 
-    /**
-     * In which form a fork of this build hands over what JMH has no form for.
-     *
-     * @return class to version and fields.
-     */
-    public static Map<String, Object> form() {
-        final Map<String, Object> form = new LinkedHashMap<>();
-        form.put("LatencyResult", form(ObjectStreamClass.lookup(LatencyResult.class)));
-        form.put("LatencyDistribution", form(ObjectStreamClass.lookup(LatencyDistribution.class)));
-        return form;
+    /** Returns the serialVersionUID and fields of each custom result class that a fork serialises, by class name. */
+    public static Map<String, Object> serialForm() {
+        final Map<String, Object> forms = new LinkedHashMap<>();
+        forms.put("LatencyResult", serialForm(ObjectStreamClass.lookup(LatencyResult.class)));
+        forms.put("LatencyDistribution", serialForm(ObjectStreamClass.lookup(LatencyDistribution.class)));
+        return forms;
     }
 
     /**
-     * What a manifest says of a transport, but for the kit's verdict.
-     *
-     * @return the fields of {@link io.fizeau.bench.coordinator.runfolder.Manifest.TransportEntry}.
+     * Returns the fields of a {@link io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry}, except for the TCK
+     * result.
      */
     public static Map<String, Object> transport(final ConfiguredTransport transport) {
         final Guarantees guarantees = transport.guarantees();
@@ -97,8 +96,8 @@ public final class BuildStatement {
         fields.put("name", transport.transport().name());
         fields.put("guarantees", guarantees.all().stream().map(Guarantee::label).toList());
         fields.put("maxMessageBytes", guarantees.maxMessageBytes());
-        fields.put("regime", regime(guarantees));
-        fields.put("competes", guarantees.has(Guarantee.CROSSES_PROCESSES));
+        fields.put("waitStrategy", waitStrategy(guarantees));
+        fields.put("crossProcess", guarantees.has(Guarantee.CROSSES_PROCESSES));
         fields.put("datagrams", sendsDatagrams(transport.transport()));
         fields.put("available", availability.isAvailable());
         fields.put("reason", availability.reason());
@@ -106,31 +105,30 @@ public final class BuildStatement {
     }
 
     /**
-     * Runs the conformance kit.
+     * Runs the TCK for a transport.
      *
-     * @param spec the transport.
-     * @param loader finds it.
-     * @param onTest is given the name of each test that ends.
-     * @return the fields of {@link io.fizeau.bench.coordinator.runfolder.Manifest.Kit}.
-     * @throws TransportException if the kit cannot run.
+     * @param loader the class loader that finds the transport.
+     * @param onTest receives the name of each finished test.
+     * @return the fields of {@link io.fizeau.bench.coordinator.runfolder.TckEntry}.
+     * @throws TransportException if the TCK cannot run.
      */
-    static Map<String, Object> kit(final String spec, final ClassLoader loader, final Consumer<String> onTest) {
-        return verdict(KitRunner.run(spec, loader, outcome -> onTest.accept(outcome.name())));
+    static Map<String, Object> runTck(final String spec, final ClassLoader loader, final Consumer<String> onTest) {
+        return verdict(TckRunner.run(spec, loader, outcome -> onTest.accept(outcome.name())));
     }
 
-    static Map<String, Object> verdict(final KitReport report) {
+    static Map<String, Object> verdict(final TckReport report) {
         final Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("verdict", report.isPassed() ? "PASSED" : "FAILED");
-        fields.put("passed", report.count(KitReport.Result.PASSED));
-        fields.put("failed", report.count(KitReport.Result.FAILED));
-        fields.put("skipped", report.count(KitReport.Result.SKIPPED));
+        fields.put("passed", report.count(TckTestStatus.PASSED));
+        fields.put("failed", report.count(TckTestStatus.FAILED));
+        fields.put("skipped", report.count(TckTestStatus.SKIPPED));
         fields.put(
                 "detail",
-                Stream.of(KitReport.Result.values())
-                        // By their names: older builds know no remarks.
+                Stream.of(TckTestStatus.values())
+                        // Compares names, because older builds lack the second constant.
                         .filter(result ->
-                                result.name().equals("FAILED") || result.name().equals("REMARK"))
-                        .flatMap(result -> report.all(result).stream())
+                                result.name().equals("FAILED") || result.name().equals("WARNING"))
+                        .flatMap(result -> report.withStatus(result).stream())
                         .findFirst()
                         .map(failure -> failure.name() + ": " + failure.reason())
                         .orElse(""));
@@ -141,15 +139,16 @@ public final class BuildStatement {
         try {
             return transport.sendsDatagrams();
         } catch (final NoSuchMethodError e) {
-            return false; // an older build does not tell
+            return false; // older builds lack the method
         }
     }
 
-    private static String regime(final Guarantees guarantees) {
+    private static String waitStrategy(final Guarantees guarantees) {
         return guarantees.has(Guarantee.BLOCKING_DELIVERY)
                 ? "blocking"
-                // By its name, which older builds do not know.
-                : guarantees.all().stream().anyMatch(each -> each.label().equals("library-threads"))
+                // Compares the label, because older builds lack the constant.
+                : guarantees.all().stream()
+                                .anyMatch(guarantee -> guarantee.label().equals("library-threads"))
                         ? "library threads"
                         : "spinning";
     }
@@ -162,7 +161,7 @@ public final class BuildStatement {
         }
     }
 
-    private static String form(final ObjectStreamClass type) {
+    private static String serialForm(final ObjectStreamClass type) {
         return type.getSerialVersionUID() + " " + Arrays.toString(type.getFields());
     }
 }

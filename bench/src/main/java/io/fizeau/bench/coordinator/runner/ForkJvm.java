@@ -1,22 +1,15 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
-import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.core.host.JvmManifest;
-import io.fizeau.results.file.ScratchDirectory;
-import io.fizeau.transports.link.namespace.Command;
+import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,15 +26,15 @@ import org.openjdk.jmh.profile.ProfilerFactory;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /**
- * The JVM that the forks run in, and its final flags. A fork's flags are not ours, and a fork is not to be disturbed by questions:
- * a third JVM, started with the same arguments, is asked.
+ * Checks the JVM of the forks and reads its final flags. A separate JVM with the same arguments is queried, so that no
+ * fork is disturbed.
  */
 public final class ForkJvm {
     /** A line of -XX:+PrintFlagsFinal: type, name, value, kind, origin. */
     private static final Pattern FLAG =
             Pattern.compile("\\s*\\S+\\s+(\\w+)\\s*=\\s*(.*?)\\s+\\{[^}]*}\\s*\\{([^}]*)}\\s*");
 
-    private static final Set<String> ALWAYS = Set.of(
+    private static final Set<String> ALWAYS_RECORDED = Set.of(
             "MaxHeapSize", "InitialHeapSize", "MaxDirectMemorySize", "AlwaysPreTouch", "UseTransparentHugePages");
 
     private ForkJvm() {}
@@ -60,7 +52,7 @@ public final class ForkJvm {
     }
 
     /** Starts each distinct JVM of the rows once, and throws a {@link TransportException} with its error if it fails. */
-    public static void checkStart(final Collection<Row> rows, final ForkLaunch launch) {
+    public static void checkStart(final Collection<PlannedRow> rows, final ForkLaunch launch) {
         rows.stream()
                 .map(row -> Stream.concat(
                                 Stream.of(launch.java(row.benchmark())), launch.jvmArgs(row.benchmark()).stream())
@@ -79,7 +71,7 @@ public final class ForkJvm {
             process.getOutputStream().close();
             final List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(BenchmarkJvm::saysSomething)
+                    .filter(BenchmarkJvm::isDiagnosticLine)
                     .toList();
             if (process.waitFor() == 0) {
                 return;
@@ -92,120 +84,37 @@ public final class ForkJvm {
             reason = "interrupted";
         }
         throw TransportException.badRequest(
-                "the JVM " + jvm.get(0) + " does not start: " + reason + BenchmarkJvm.optionsFromOutside());
+                "the JVM " + jvm.get(0) + " does not start: " + reason + BenchmarkJvm.describeEnvironmentOptions());
     }
 
     static Map<String, String> describe(final BenchmarkParams params) {
-        final Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("executable", params.getJvm());
-        facts.put("arguments", String.join(" ", JmhJson.comparable(params).getJvmArgs()));
-        facts.put("javaVersion", params.getJdkVersion());
-        facts.put("vmName", params.getVmName());
-        facts.put("vmVersion", params.getVmVersion());
+        final Map<String, String> metadata = new LinkedHashMap<>();
+        metadata.put("executable", params.getJvm());
+        metadata.put("arguments", String.join(" ", JmhJson.normalize(params).getJvmArgs()));
+        metadata.put("javaVersion", params.getJdkVersion());
+        metadata.put("vmName", params.getVmName());
+        metadata.put("vmVersion", params.getVmVersion());
         final List<String> command = new ArrayList<>(List.of(params.getJvm()));
-        command.addAll(JmhJson.comparable(params).getJvmArgs());
+        command.addAll(JmhJson.normalize(params).getJvmArgs());
         command.addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
         try {
-            addFlags(facts, Command.run(command, "").output().lines().toList());
+            addFlags(metadata, SystemCommand.run(command, "").output().lines().toList());
         } catch (final TransportException e) {
-            facts.put("flags", HostFiles.UNAVAILABLE + e.getMessage());
+            metadata.put("flags", HostFiles.UNAVAILABLE + e.getMessage());
         }
-        return Collections.unmodifiableMap(facts);
+        return Collections.unmodifiableMap(metadata);
     }
 
-    /** The collector, the heap, and whatever is not as it comes. */
-    static void addFlags(final Map<String, String> facts, final List<String> lines) {
+    /** Adds the garbage collector, the heap settings and all non-default flags. */
+    static void addFlags(final Map<String, String> metadata, final List<String> lines) {
         lines.stream().map(FLAG::matcher).filter(Matcher::matches).forEach(flag -> {
             final String name = flag.group(1);
             final String value = flag.group(2);
             if (!name.equals("PrintFlagsFinal")
-                    && (ALWAYS.contains(name) || !flag.group(3).startsWith("default"))) {
-                facts.put("flag." + name, value);
+                    && (ALWAYS_RECORDED.contains(name) || !flag.group(3).startsWith("default"))) {
+                metadata.put("flag." + name, value);
             }
         });
-        JvmManifest.addCollector(facts);
-    }
-
-    /**
-     * What a fork tells of how it was set up: where its threads are pinned, how they wait. The fork writes it to a file whose name it
-     * gets as a property; a benchmark that is not ours writes none.
-     */
-    static final class ForkNotes implements AutoCloseable {
-        private static final ObjectMapper JSON = new ObjectMapper();
-
-        private final Path directory;
-
-        ForkNotes() {
-            try {
-                this.directory = ScratchDirectory.create("fizeau-notes");
-            } catch (final IOException e) {
-                throw TransportException.badRequest("no room for a temporary directory: " + e.getMessage(), e);
-            }
-        }
-
-        /** For what else belongs to this run alone. */
-        Path directory() {
-            return directory;
-        }
-
-        /** Returns the notes file of a fork that runs alone. Older builds put their other files beside it under fixed names. */
-        Path file() {
-            return directory.resolve("notes.json");
-        }
-
-        /** Returns the notes file of a fork that runs together with others. */
-        Path file(final int index) {
-            return directory.resolve("notes-" + index + ".json");
-        }
-
-        /** Reads and deletes the notes of a fork that has ended. */
-        static Map<String, String> take(final Path file) {
-            if (!Files.exists(file)) {
-                return Map.of();
-            }
-            try {
-                final Map<String, String> notes =
-                        JSON.readValue(Files.readString(file), new TypeReference<TreeMap<String, String>>() {});
-                Files.delete(file);
-                return notes;
-            } catch (final IOException e) {
-                return Map.of("notes", "unavailable: " + e.getMessage());
-            }
-        }
-
-        /** What disturbed each measured iteration of the fork that has just ended: an array, empty if it told nothing. */
-        static JsonNode takeNoise(final Path file) {
-            final Path noise = ForkFiles.noise(file);
-            try {
-                final JsonNode iterations = JSON.readTree(Files.readString(noise));
-                Files.delete(noise);
-                return iterations;
-            } catch (final IOException e) {
-                // Not there, or cut off with its fork: the reader sees that there are no figures.
-                return JSON.createArrayNode();
-            }
-        }
-
-        /** What the first server that was asked told of its JVM; empty if none was. Stays, so that no other fork asks again. */
-        Map<String, String> server() {
-            try {
-                return Files.exists(ForkFiles.server(file()))
-                        ? JSON.readValue(
-                                Files.readString(ForkFiles.server(file())),
-                                new TypeReference<LinkedHashMap<String, String>>() {})
-                        : Map.of();
-            } catch (final IOException e) {
-                return Map.of("server", "unavailable: " + e.getMessage());
-            }
-        }
-
-        @Override
-        public void close() {
-            try {
-                ScratchDirectory.delete(directory);
-            } catch (final IOException ignored) {
-                // Some small files among the temporary ones.
-            }
-        }
+        JvmManifest.addCollector(metadata);
     }
 }

@@ -2,8 +2,8 @@ package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
-import io.fizeau.bench.coordinator.plan.Variant;
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.PlannedVariant;
 import io.fizeau.bench.protocol.SliceChannel;
 import io.fizeau.core.registry.PluginLoader;
 import java.io.File;
@@ -24,7 +24,7 @@ import org.openjdk.jmh.util.Utils;
  *
  * @param java the executable; empty for the benchmark's or this process's.
  * @param jvmArgs the user's JVM options.
- * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#text}.
+ * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#toPropertyValue}.
  * @param benchmarks the benchmarks of the variant's build by full name, for their default JVM options.
  */
 public record ForkLaunch(
@@ -42,7 +42,7 @@ public record ForkLaunch(
     }
 
     /** Returns the launch of this process's build and plug-ins with a variant's JDK and JVM options. */
-    public static ForkLaunch ofThisProcess(final Variant jvm) {
+    public static ForkLaunch ofThisProcess(final PlannedVariant jvm) {
         return new ForkLaunch(
                 jvm.java(),
                 jvm.jvmArgs(),
@@ -92,12 +92,12 @@ public record ForkLaunch(
     }
 
     /** Runs an action that launches one fork. JMH has no option for the class path; it reads the system property. */
-    void withClassPath(final Runnable launching) {
-        final String own = System.setProperty(CLASS_PATH, classPath);
+    void withClassPath(final Runnable launchAction) {
+        final String previous = System.setProperty(CLASS_PATH, classPath);
         try {
-            launching.run();
+            launchAction.run();
         } finally {
-            System.setProperty(CLASS_PATH, own);
+            System.setProperty(CLASS_PATH, previous);
         }
     }
 }

@@ -6,14 +6,12 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.coordinator.doctor.CoreToCoreProbe;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Profile;
-import io.fizeau.bench.coordinator.plan.Row;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.ForkJvm.ForkNotes;
-import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
-import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.NoiseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
@@ -46,30 +44,31 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/**
- * The launcher of one variant's JMH forks. JMH's output goes to a log, and a fork that hangs is ended. Used by one thread.
- */
+/** The launcher of one variant's JMH forks. It logs JMH's output and kills forks that hang. Used by one thread. */
 public final class ForkRunner implements AutoCloseable {
-    /** How much longer than its iterations a fork may take before it is taken for hung. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    /** How much longer than its messages an iteration may take before JMH interrupts it; the first one opens both ends, too. */
-    private static final int ITERATION_TIMEOUT_S = 60;
+    /** The time by which a fork may exceed its iterations before it counts as hung. */
+    private static final Duration FORK_TIMEOUT_MARGIN = Duration.ofMinutes(2);
+    /**
+     * The time by which an iteration may exceed its planned duration before JMH interrupts it. The first one also
+     * starts client and server.
+     */
+    private static final int ITERATION_TIMEOUT_MARGIN_S = 60;
 
-    private static final int CONNECTIONS_A_SECOND = 50;
+    private static final int CONNECTS_PER_SECOND = 50;
 
-    private static final String DISTANCE = "processorsApartNs";
-    private static final String CPU = "\\d{1,4}";
+    private static final String CORE_TO_CORE_NOTE = "coreToCoreNs";
+    private static final String CPU_PATTERN = "\\d{1,4}";
 
-    /** With a path, a JVM leaves an archive of the classes that it loaded when it ends. */
-    private static final String LEAVE_CLASSES = "-XX:ArchiveClassesAtExit=";
+    /** Makes a JVM write a CDS archive of its loaded classes on exit. */
+    private static final String ARCHIVE_CLASSES_OPTION = "-XX:ArchiveClassesAtExit=";
 
-    private static final long LOADING_MS = 50;
+    private static final long CDS_TRAINING_MS = 50;
 
     /** The time that a slice waits for its turn counts towards JMH's limit, so {@link SliceGroup} enforces its own. */
-    private static final Duration SLICED_ITERATION_LIMIT = Duration.ofDays(1);
+    private static final Duration SLICED_ITERATION_TIMEOUT = Duration.ofDays(1);
 
     /** After a reset, JMH's link would send all class descriptors and parameters again in the middle of the slices. */
-    private static final String NO_LINK_RESETS = JmhJson.LINK_RESETS + Integer.MAX_VALUE;
+    private static final String NO_LINK_RESETS = JmhJson.LINK_RESET_OPTION + Integer.MAX_VALUE;
 
     /** Holds the whole output of a sliced fork, so that the outputs of a group do not mix. */
     private static final int LOG_BUFFER_BYTES = 256 << 10;
@@ -80,16 +79,14 @@ public final class ForkRunner implements AutoCloseable {
     private final RunLink link;
     private final ForkLaunch launch;
     private final ForkNotes notes = new ForkNotes();
-    private List<String> classFlags = List.of(); // by archiveClasses
+    private List<String> cdsFlags = List.of(); // Set by archiveClasses.
 
     /**
      * Creates a runner.
      *
-     * @param profile how long iterations are, where the arguments do not say.
-     * @param jmh what JMH is given.
-     * @param folder where logs and histograms go.
-     * @param link what the forks send through; stays the caller's.
-     * @param launch how the forks start.
+     * @param profile supplies the iteration times that the JMH arguments do not set.
+     * @param folder receives logs and histograms.
+     * @param link the link that the forks use; the caller keeps ownership.
      */
     public ForkRunner(
             final Profile profile,
@@ -105,44 +102,43 @@ public final class ForkRunner implements AutoCloseable {
     }
 
     /**
-     * Has the forks that follow start faster. They map the classes that one fork, whose figures are not kept, has loaded. Does nothing where
-     * classes come from folders, because HotSpot archives none of those; and where a fork leaves more than figures, such as traces or what a
-     * profiler of the user's writes.
+     * Creates a CDS archive with a short, discarded fork, so that later forks start faster. Does nothing if the class
+     * path has directories, which HotSpot cannot archive, or if the fork would leave traces or profiler output.
      *
-     * @param row what this fork does for a moment; others start the faster the more classes it shares with them.
+     * @param row the row of the training fork. Other forks benefit from the classes that they share with it.
      */
-    public void archiveClasses(final Row row) {
+    public void archiveClasses(final PlannedRow row) {
         final String classes = launch.classPath();
         if (folder.traces(0).isPresent()
                 || !jmh.options().getProfilers().isEmpty()
-                || Stream.of(classes.split(File.pathSeparator)).anyMatch(each -> !Files.isRegularFile(Path.of(each)))) {
+                || Stream.of(classes.split(File.pathSeparator))
+                        .anyMatch(entry -> !Files.isRegularFile(Path.of(entry)))) {
             return;
         }
         final Path archive = notes.directory().resolve("classes.jsa");
-        classFlags = List.of(LEAVE_CLASSES + archive);
+        cdsFlags = List.of(ARCHIVE_CLASSES_OPTION + archive);
         run(
                 row,
                 0,
                 options(row, 0, notes.directory(), Optional.empty())
                         .warmupIterations(0)
                         .measurementIterations(1)
-                        .measurementTime(TimeValue.milliseconds(LOADING_MS))
+                        .measurementTime(TimeValue.milliseconds(CDS_TRAINING_MS))
                         .build());
-        classFlags = new ArrayList<>();
+        cdsFlags = new ArrayList<>();
         if (Files.exists(archive)) {
-            classFlags.addAll(BenchmarkJvm.mappingClassesOf(archive));
+            cdsFlags.addAll(BenchmarkJvm.cdsFlags(archive));
         }
     }
 
     /**
      * Runs a row in one fork, without slices. Repeats the fork if the run was suspended meanwhile.
      *
-     * @param row what to measure.
-     * @param index the fork's place in the order run, which its histograms are named after.
-     * @param round its round, from 0, which decides about the seed of a bad link.
-     * @return what became of it; a fork that fails throws nothing.
+     * @param index the fork's position in execution order, which names its histograms.
+     * @param round the zero-based round, which determines the seed of an impaired link.
+     * @return the outcome. A failed fork does not throw.
      */
-    public ForkOutcome run(final Row row, final int index, final int round) {
+    public ForkOutcome run(final PlannedRow row, final int index, final int round) {
         while (true) {
             final int suspensions = JobControl.awaitRunning();
             final ForkOutcome outcome = run(
@@ -155,27 +151,27 @@ public final class ForkRunner implements AutoCloseable {
         }
     }
 
-    private ForkOutcome run(final Row row, final int round, final Options options) {
+    private ForkOutcome run(final PlannedRow row, final int round, final Options options) {
         final Instant startedAt = Instant.now();
         try {
-            link.before(row, round);
+            link.beforeFork(row, round);
         } catch (final RuntimeException e) {
-            return outcome(notes.file(), null, LiveFork.reason(e), startedAt).withNotes(link.after());
+            return outcome(notes.file(), null, RunningFork.reason(e), startedAt).withNotes(link.afterFork());
         }
-        final Duration limit = forkLimit(row);
-        final LiveFork fork = new LiveFork(options, launch, openLog(true), true, limit, () -> {});
+        final Duration timeout = forkTimeout(row);
+        final RunningFork fork = new RunningFork(options, launch, openLog(true), true, timeout, () -> {});
         final boolean isOnTime;
         try (fork) {
-            isOnTime = fork.awaitEnd(limit.minus(Duration.between(startedAt, Instant.now())));
+            isOnTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
         }
         final String failure = !isOnTime
-                ? limited("the fork", limit)
-                : fork.hasIterationTimedOut() ? limited("an iteration", iterationLimit(row)) : fork.failure();
+                ? timeoutMessage("the fork", timeout)
+                : fork.hasIterationTimedOut() ? timeoutMessage("an iteration", iterationTimeout(row)) : fork.failure();
         final RunResult result = fork.result();
         final ForkOutcome outcome =
-                outcome(notes.file(), result == null ? null : JmhJson.computed(result), failure, startedAt);
-        return outcome.withNotes(link.after())
-                .withNotes(distance(
+                outcome(notes.file(), result == null ? null : JmhJson.memoize(result), failure, startedAt);
+        return outcome.withNotes(link.afterFork())
+                .withNotes(coreToCoreNotes(
                         outcome.notes().getOrDefault("clientCpu", ""),
                         outcome.notes().getOrDefault("serverCpu", "")));
     }
@@ -188,11 +184,11 @@ public final class ForkRunner implements AutoCloseable {
     /**
      * Launches a row's fork for a {@link SliceGroup}. The caller closes it.
      *
-     * @param index the fork's place in the order run, which its files are named after.
+     * @param index the fork's position in execution order, which names its files.
      * @param whileLaunching runs periodically while this method blocks.
-     * @throws IOException if the socket for its turns cannot be created.
+     * @throws IOException if its control socket cannot be created.
      */
-    SlicedFork launchSliced(final Row row, final int index, final Slicing slicing, final Runnable whileLaunching)
+    SlicedFork launchSliced(final PlannedRow row, final int index, final Slicing slicing, final Runnable whileLaunching)
             throws IOException {
         final Path notesFile = notes.file(index);
         final SliceSettings settings = new SliceSettings(
@@ -204,13 +200,13 @@ public final class ForkRunner implements AutoCloseable {
                 .warmupTime(timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
                 .measurementTime(timeValue(slicing.time()))
-                .timeout(TimeValue.seconds(SLICED_ITERATION_LIMIT.toSeconds()))
+                .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()))
                 .build();
         return new SlicedFork(
                 settings.socket(),
-                () -> new LiveFork(options, launch, openLog(false), false, forkLimit(row), whileLaunching),
-                forkLimit(row),
-                iterationLimit(row),
+                () -> new RunningFork(options, launch, openLog(false), false, forkTimeout(row), whileLaunching),
+                forkTimeout(row),
+                iterationTimeout(row),
                 (result, failure, startedAt) -> outcome(notesFile, result, failure, startedAt));
     }
 
@@ -230,31 +226,31 @@ public final class ForkRunner implements AutoCloseable {
         return new ForkOutcome(
                 result,
                 result == null ? failure : "",
-                ForkNotes.take(notesFile),
-                ForkNotes.takeNoise(notesFile),
+                ForkNotes.readAndDelete(notesFile),
+                ForkNotes.readAndDeleteNoise(notesFile),
                 notes.server(),
                 startedAt,
                 Instant.now());
     }
 
-    /** Of the processors of both ends, if each was pinned to one. */
-    private static Map<String, String> distance(final String client, final String server) {
-        if (!client.matches(CPU) || !server.matches(CPU) || client.equals(server)) {
+    /** Measures the core-to-core latency if client and server were pinned to different CPUs. */
+    private static Map<String, String> coreToCoreNotes(final String client, final String server) {
+        if (!client.matches(CPU_PATTERN) || !server.matches(CPU_PATTERN) || client.equals(server)) {
             return Map.of();
         }
         try (CoreToCoreProbe probe = new CoreToCoreProbe(
                 new CpuPlacement(OptionalInt.of(Integer.parseInt(client)), OptionalInt.of(Integer.parseInt(server))))) {
             final long roundTripNs = probe.roundTripNs();
-            return roundTripNs == 0 ? Map.of() : Map.of(DISTANCE, Long.toString(roundTripNs));
+            return roundTripNs == 0 ? Map.of() : Map.of(CORE_TO_CORE_NOTE, Long.toString(roundTripNs));
         }
     }
 
     private ChainedOptionsBuilder options(
-            final Row row, final int index, final Path histograms, final Optional<SliceSettings> slices) {
-        final Options given = jmh.options();
-        final Suite suite = Suites.plannedAs(row.benchmark());
+            final PlannedRow row, final int index, final Path histograms, final Optional<SliceSettings> slices) {
+        final Options userOptions = jmh.options();
+        final Suite suite = Suites.forPlanning(row.benchmark());
         final ChainedOptionsBuilder options = new OptionsBuilder()
-                .parent(given)
+                .parent(userOptions)
                 .include('^' + Pattern.quote(row.benchmark()) + '$')
                 .forks(1)
                 .warmupForks(0)
@@ -266,14 +262,14 @@ public final class ForkRunner implements AutoCloseable {
                 .jvm(launch.java(row.benchmark()))
                 .jvmArgsPrepend()
                 .jvmArgs(launch.jvmArgs(row.benchmark()).toArray(String[]::new))
-                .jvmArgsAppend(appended(row, index, slices))
-                .timeout(TimeValue.milliseconds(iterationLimit(row).toMillis()));
-        // Outermost, because what it allocates at the edges is not the benchmark's.
+                .jvmArgsAppend(appendedJvmArgs(row, index, slices))
+                .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
+        // Added first, so that its allocations at iteration boundaries are not attributed to the benchmark.
         options.addProfiler(NoiseProfiler.class);
         row.params().forEach((name, value) -> options.param(name, value));
         // JMH's GC profiler would divide by the time that a slice waits for its turn.
         if (slices.isEmpty()
-                && given.getProfilers().stream()
+                && userOptions.getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
         }
@@ -282,57 +278,59 @@ public final class ForkRunner implements AutoCloseable {
         return options;
     }
 
-    /** JMH counts it from the iteration's start, so its planned time is in it. */
-    private Duration iterationLimit(final Row row) {
-        final org.openjdk.jmh.util.Optional<TimeValue> given = jmh.options().getTimeout();
-        return given.hasValue()
-                ? Duration.ofMillis(given.get().convertTo(TimeUnit.MILLISECONDS))
-                : jmh.longestIteration(profile, Suites.plannedAs(row.benchmark()))
-                        .plus(OpenLoopTrial.beyondPlan(row.params()))
+    /** Includes the planned duration, because JMH's timeout counts from the start of the iteration. */
+    private Duration iterationTimeout(final PlannedRow row) {
+        final org.openjdk.jmh.util.Optional<TimeValue> userTimeout =
+                jmh.options().getTimeout();
+        return userTimeout.hasValue()
+                ? Duration.ofMillis(userTimeout.get().convertTo(TimeUnit.MILLISECONDS))
+                : jmh.longestIteration(profile, Suites.forPlanning(row.benchmark()))
+                        .plus(OpenLoopParams.maxOverrun(row.params()))
                         .plus(warmUpLimit(row))
-                        .plusSeconds(ITERATION_TIMEOUT_S + connectingSeconds(row));
+                        .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectingSeconds(row));
     }
 
-    private Duration warmUpLimit(final Row row) {
-        return jmh.warmUpLimit(profile, Suites.plannedAs(row.benchmark()));
+    private Duration warmUpLimit(final PlannedRow row) {
+        return jmh.warmUpLimit(profile, Suites.forPlanning(row.benchmark()));
     }
 
-    private Duration forkLimit(final Row row) {
-        final Duration planned = jmh.forkTime(profile, Suites.plannedAs(row.benchmark()))
-                .plus(OpenLoopTrial.beyondPlan(row.params())
-                        .multipliedBy(jmh.iterations(Suites.plannedAs(row.benchmark()))));
-        final Duration given = jmh.options().getTimeout().hasValue()
-                ? iterationLimit(row).multipliedBy(jmh.iterations(Suites.plannedAs(row.benchmark())))
+    private Duration forkTimeout(final PlannedRow row) {
+        final Duration planned = jmh.forkTime(profile, Suites.forPlanning(row.benchmark()))
+                .plus(OpenLoopParams.maxOverrun(row.params())
+                        .multipliedBy(jmh.iterations(Suites.forPlanning(row.benchmark()))));
+        final Duration userTimeout = jmh.options().getTimeout().hasValue()
+                ? iterationTimeout(row).multipliedBy(jmh.iterations(Suites.forPlanning(row.benchmark())))
                 : Duration.ZERO;
-        return (planned.compareTo(given) > 0 ? planned : given)
+        return (planned.compareTo(userTimeout) > 0 ? planned : userTimeout)
                 .plus(warmUpLimit(row))
-                .plus(PATIENCE)
+                .plus(FORK_TIMEOUT_MARGIN)
                 .plusSeconds(connectingSeconds(row));
     }
 
-    /** Ten thousand handshakes of TLS take a minute or more. */
-    private static int connectingSeconds(final Row row) {
-        return row.connections() / CONNECTIONS_A_SECOND;
+    /** Ten thousand TLS handshakes take a minute or more. */
+    private static int connectingSeconds(final PlannedRow row) {
+        return row.connections() / CONNECTS_PER_SECOND;
     }
 
-    private String[] appended(final Row row, final int index, final Optional<SliceSettings> slices) {
+    private String[] appendedJvmArgs(final PlannedRow row, final int index, final Optional<SliceSettings> slices) {
         final List<String> arguments = new ArrayList<>();
         // First: JvmCommand treats this property as the end of the options that servers inherit.
-        arguments.add("-D" + BenchProperties.NOTES + '=' + (slices.isPresent() ? notes.file(index) : notes.file()));
+        arguments.add(
+                "-D" + BenchProperties.NOTES_PROPERTY + '=' + (slices.isPresent() ? notes.file(index) : notes.file()));
         slices.ifPresent(settings -> arguments.addAll(List.of(settings.jvmArgument(), NO_LINK_RESETS)));
         if (!warmUpLimit(row).isZero()) {
-            arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS + '='
+            arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
                     + warmUpLimit(row).toMillis());
         }
-        arguments.addAll(classFlags);
+        arguments.addAll(cdsFlags);
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
-        folder.traces(index).ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY + '=' + path));
+        folder.traces(index).ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
         arguments.addAll(link.jvmArguments(row));
         return arguments.toArray(new String[0]);
     }
 
-    static String limited(final String what, final Duration limit) {
-        return what + " was ended at its time limit of " + limit.toSeconds()
+    static String timeoutMessage(final String subject, final Duration timeout) {
+        return subject + " was killed at its time limit of " + timeout.toSeconds()
                 + " s: jmh.log in the run folder has its output; '-- -to TIME' sets the limit of an iteration";
     }
 
@@ -342,7 +340,7 @@ public final class ForkRunner implements AutoCloseable {
                     Files.newOutputStream(folder.jmhLog(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             return new JmhLog(folder.redaction().filter(new BufferedOutputStream(file, LOG_BUFFER_BYTES)), isAlone);
         } catch (final IOException e) {
-            // Results matter more. On a full disk they cannot be kept either, and that is said.
+            // Results matter more than the log. On a full disk, writing them fails too and is reported.
             return new JmhLog(OutputStream.nullOutputStream(), false);
         }
     }

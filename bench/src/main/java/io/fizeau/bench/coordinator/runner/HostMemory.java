@@ -22,8 +22,8 @@ record HostMemory(HostFiles files) {
                 available = Math.min(
                         available,
                         fields[1].isEmpty()
-                                ? free(CGROUPS + group, "max", "current", "inactive_file")
-                                : free(
+                                ? freeBytes(CGROUPS + group, "max", "current", "inactive_file")
+                                : freeBytes(
                                         CGROUPS + "/memory" + group,
                                         "limit_in_bytes",
                                         "usage_in_bytes",
@@ -43,7 +43,8 @@ record HostMemory(HostFiles files) {
     }
 
     /** A cgroup's usage includes the page cache, of which the kernel reclaims the inactive part first. */
-    private long free(final String group, final String limitFile, final String usageFile, final String cacheField) {
+    private long freeBytes(
+            final String group, final String limitFile, final String usageFile, final String cacheField) {
         final long limit = number(files.text(group + "/memory." + limitFile));
         final long cache = files.text(group + "/memory.stat")
                 .lines()

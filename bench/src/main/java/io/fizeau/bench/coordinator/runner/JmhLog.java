@@ -8,14 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** JMH's output of one fork. What JMH says nowhere else is picked out of it. Used by one thread. */
+/**
+ * The log of one fork's JMH output. It also extracts the timeouts and exit details that JMH reports only as text. Used
+ * by one thread.
+ */
 final class JmhLog extends PrintStream {
-    volatile boolean isTimedOut; // by print
-    private String exitStatus = ""; // by println
+    volatile boolean isTimedOut; // Set by print.
+    private String exitStatus = ""; // Set by println.
     private final List<String> lastLines = new ArrayList<>();
 
-    JmhLog(final OutputStream to, final boolean flushesLines) {
-        super(to, flushesLines, StandardCharsets.UTF_8);
+    JmhLog(final OutputStream target, final boolean flushesLines) {
+        super(target, flushesLines, StandardCharsets.UTF_8);
     }
 
     @Override
@@ -32,23 +35,25 @@ final class JmhLog extends PrintStream {
         }
         if (line.startsWith("<forked VM failed with exit code ")) {
             exitStatus = line.replaceAll("\\D+", "");
-        } else if (!exitStatus.isEmpty() && !line.startsWith("<") && BenchmarkJvm.saysSomething(line)) {
+        } else if (!exitStatus.isEmpty() && !line.startsWith("<") && BenchmarkJvm.isDiagnosticLine(line)) {
             // The last lines of the fork's output and errors follow.
             lastLines.add(line.strip());
         }
     }
 
-    /** Of a JVM that could not start, or crashed: the first error and the line behind it, which names it. */
-    String reasonOfExit() {
+    /**
+     * Returns why the JVM failed to start or crashed: the first error line and the next line, which names the cause.
+     */
+    String exitReason() {
         int first = 0;
         while (first < lastLines.size() && !lastLines.get(first).matches("(?i).*\\berror\\b.*")) {
             first++;
         }
-        final List<String> found = first < lastLines.size()
+        final List<String> errorLines = first < lastLines.size()
                 ? lastLines.subList(first, Math.min(lastLines.size(), first + 2))
                 : lastLines.subList(Math.max(0, lastLines.size() - 1), lastLines.size());
         return "the fork's JVM ended with exit status " + exitStatus + ": "
-                + (found.isEmpty() ? "it said nothing" : String.join(": ", found))
-                + BenchmarkJvm.optionsFromOutside();
+                + (errorLines.isEmpty() ? "no output" : String.join(": ", errorLines))
+                + BenchmarkJvm.describeEnvironmentOptions();
     }
 }

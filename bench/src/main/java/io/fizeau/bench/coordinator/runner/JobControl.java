@@ -17,9 +17,9 @@ final class JobControl {
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final AtomicInteger SUSPENSIONS = new AtomicInteger();
-    private static volatile boolean isSuspended; // by the signal handlers
+    private static volatile boolean isSuspended; // Set by the signal handlers.
 
-    private static volatile boolean isShuttingDown; // by the shutdown hook
+    private static volatile boolean isShuttingDown; // Set by the shutdown hook.
 
     private static final boolean IS_AVAILABLE = loadLibC();
 
@@ -49,7 +49,7 @@ final class JobControl {
         signal(process, SIGSTOP);
     }
 
-    /** Sends SIGCONT, under the same conditions. */
+    /** Sends SIGCONT. The caller must have started the process, and must not have reaped it. */
     static void resume(final ProcessHandle process) {
         signal(process, SIGCONT);
     }

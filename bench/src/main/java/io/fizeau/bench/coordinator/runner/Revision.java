@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts.Git;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
@@ -19,64 +19,62 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * A revision of this repository, and the jar that it gives. It is built from an export of the commit, so that nothing of the working
- * tree or of git's own files is touched, once: the jar is kept by commit. Used by one thread.
+ * A revision of this repository and its benchmarks jar. The jar is built from an export of the commit, which leaves the
+ * working tree and git's files untouched, and is cached by commit. Used by one thread.
  *
- * @param asked what a user calls it.
- * @param commit its hash.
+ * @param name the user's name for the revision.
+ * @param commit the commit hash.
  * @param home the root of the working tree.
- * @param directory where its jar is kept.
+ * @param directory the cache directory of its jar.
  */
-public record Revision(String asked, String commit, Path home, Path directory) {
+public record Revision(String name, String commit, Path home, Path directory) {
     private static final String JAR = "benchmarks.jar";
     private static final String SOURCE = "source";
-    private static final Duration LONGEST_BUILD = Duration.ofHours(1);
-    private static final int PLAIN_PERIOD_S = 10;
-    private static final int REASON_LENGTH = 180;
+    private static final Duration MAX_BUILD_TIME = Duration.ofHours(1);
+    private static final int PLAIN_PROGRESS_INTERVAL_S = 10;
+    private static final int MAX_REASON_LENGTH = 180;
 
     /**
-     * Finds what a user means.
+     * Resolves a revision.
      *
-     * @param asked a branch, a tag, a commit.
+     * @param name a branch, tag or commit.
      * @param home the root of the working tree.
-     * @param cache where jars of revisions are kept; made when the first is.
-     * @throws TransportException if there is no such revision, or no repository.
+     * @param cache the directory of cached jars; created on first use.
+     * @throws TransportException if the revision or the repository does not exist.
      */
-    public static Revision find(final String asked, final Path home, final Path cache) {
+    public static Revision find(final String name, final Path home, final Path cache) {
         if (!Files.exists(home.resolve(".git"))) {
-            throw OtherBuild.refuse(asked, "is no file, and no revision either: " + home + " is no git working tree");
+            throw ExternalBuild.rejection(
+                    name, "is neither a file nor a revision: " + home + " is not a git working tree");
         }
         try {
             final String commit =
-                    Git.ask(home, "rev-parse", "--verify", "--quiet", "--end-of-options", asked + "^{commit}");
-            return new Revision(asked, commit, home, cache.resolve(commit));
+                    GitCommand.run(home, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}");
+            return new Revision(name, commit, home, cache.resolve(commit));
         } catch (final IOException e) {
-            throw OtherBuild.refuse(
-                    asked,
-                    "is neither a jar that is there nor a revision of this repository (git says: " + e.getMessage()
-                            + ')',
-                    e);
+            throw ExternalBuild.rejection(
+                    name, "is neither an existing jar nor a revision of this repository (" + e.getMessage() + ')', e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
     }
 
     /**
-     * Its jar, built if it is not there yet, which takes a minute or so and is shown.
+     * Returns the build of this revision. If it is not cached, builds it first, which takes about a minute.
      *
-     * @param terminal where progress is shown.
-     * @throws TransportException if it cannot be built; the message gives the reason and the log.
+     * @param terminal shows the progress.
+     * @throws TransportException if the build fails. The message gives the reason and the log file.
      */
-    public OtherBuild build(final Terminal terminal) {
+    public ExternalBuild build(final Terminal terminal) {
         final Path jar = directory.resolve(JAR);
         try {
-            deleteForgotten();
+            deleteStaleSources();
             if (!Files.isRegularFile(jar)) {
                 Files.createDirectories(directory);
-                try (TemporaryTree source = new TemporaryTree(ScratchDirectory.create(directory, SOURCE))) {
+                try (TemporaryWorkspace source = new TemporaryWorkspace(ScratchDirectory.create(directory, SOURCE))) {
                     export(source.root());
-                    make(source, terminal);
-                    // In its place only when it is whole; whoever builds the same at the same time makes the same.
+                    runMaven(source, terminal);
+                    // Publishes only a complete jar. A concurrent build of the same commit produces an equivalent one.
                     Files.move(
                             source.root().resolve("bench/target").resolve(JAR),
                             jar,
@@ -85,27 +83,27 @@ public record Revision(String asked, String commit, Path home, Path directory) {
                 }
             }
         } catch (final IOException e) {
-            throw OtherBuild.refuse(asked, "cannot be built: " + e.getMessage(), e);
+            throw ExternalBuild.rejection(name, "cannot be built: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
-        return OtherBuild.of(asked, jar, commit, "false");
+        return ExternalBuild.of(name, jar, commit, "false");
     }
 
-    /** What a build left behind that was killed; a younger one may be another process's. */
-    private void deleteForgotten() throws IOException {
+    /** Deletes the sources left by killed builds. Recent ones may belong to a running process. */
+    private void deleteStaleSources() throws IOException {
         if (!Files.isDirectory(directory)) {
             return;
         }
-        final Instant recently = Instant.now().minus(LONGEST_BUILD);
+        final Instant cutoff = Instant.now().minus(MAX_BUILD_TIME);
         try (DirectoryStream<Path> sources = Files.newDirectoryStream(directory, SOURCE + '*')) {
             for (final Path source : sources) {
                 try {
-                    if (Files.getLastModifiedTime(source).toInstant().isBefore(recently)) {
+                    if (Files.getLastModifiedTime(source).toInstant().isBefore(cutoff)) {
                         ScratchDirectory.delete(source);
                     }
                 } catch (final IOException ignored) {
-                    // Another process was faster, or it is another user's: no reason not to measure.
+                    // Another process deleted it first, or another user owns it. Neither prevents the run.
                 }
             }
         }
@@ -113,7 +111,7 @@ public record Revision(String asked, String commit, Path home, Path directory) {
 
     private void export(final Path source) throws IOException, InterruptedException {
         final Path archive = source.resolve("source.zip");
-        Git.ask(home, "archive", "--format=zip", "-o", archive.toString(), commit);
+        GitCommand.run(home, "archive", "--format=zip", "-o", archive.toString(), commit);
         try (ZipFile zip = new ZipFile(archive.toFile())) {
             for (final Enumeration<? extends ZipEntry> entries = zip.entries(); entries.hasMoreElements(); ) {
                 final ZipEntry entry = entries.nextElement();
@@ -130,16 +128,17 @@ public record Revision(String asked, String commit, Path home, Path directory) {
         }
         Files.delete(archive);
         if (!Files.exists(source.resolve("mvnw")) || !Files.exists(source.resolve("bench/pom.xml"))) {
-            throw OtherBuild.refuse(
-                    asked, "(" + shortCommit() + ") cannot be built: it has no mvnw or no bench/pom.xml");
+            throw ExternalBuild.rejection(
+                    name, "(" + shortCommit() + ") cannot be built: it has no mvnw or no bench/pom.xml");
         }
     }
 
-    private void make(final TemporaryTree source, final Terminal terminal) throws IOException, InterruptedException {
+    private void runMaven(final TemporaryWorkspace source, final Terminal terminal)
+            throws IOException, InterruptedException {
         final Path javaHome = Path.of(System.getProperty("java.home"));
         if (!Files.exists(javaHome.resolve("bin/javac"))) {
-            throw OtherBuild.refuse(
-                    asked, "must be built, and the running Java has no compiler: set FIZEAU_JAVA to a JDK's java");
+            throw ExternalBuild.rejection(
+                    name, "must be built, and the running Java has no compiler: set FIZEAU_JAVA to a JDK's java");
         }
         final Path log = directory.resolve("build.log");
         final ProcessBuilder maven = new ProcessBuilder(
@@ -148,17 +147,17 @@ public record Revision(String asked, String commit, Path home, Path directory) {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         maven.environment().put("JAVA_HOME", javaHome.toString());
-        terminal.out().println("Building " + asked + " (" + shortCommit() + "), once; log: " + log);
+        terminal.out().println("Building " + name + " (" + shortCommit() + "), once; log: " + log);
         final Process process = source.start(maven);
         for (long seconds = 1; !process.waitFor(1, TimeUnit.SECONDS); seconds++) {
-            terminal.showSeconds("building", seconds, PLAIN_PERIOD_S);
+            terminal.showElapsed("building", seconds, PLAIN_PROGRESS_INTERVAL_S);
         }
         if (terminal.isInteractive()) {
             terminal.out().print("\r\033[K");
         }
         if (process.exitValue() != 0) {
-            throw OtherBuild.refuse(
-                    asked, "(" + shortCommit() + ") cannot be built: " + reason(log) + "; all of it is in " + log);
+            throw ExternalBuild.rejection(
+                    name, "(" + shortCommit() + ") cannot be built: " + reason(log) + "; the full log is in " + log);
         }
     }
 
@@ -167,7 +166,7 @@ public record Revision(String asked, String commit, Path home, Path directory) {
                 .filter(line -> line.startsWith("[ERROR] ") && !line.contains("COMPILATION ERROR"))
                 .findFirst()
                 .map(line -> line.substring("[ERROR] ".length()))
-                .map(line -> line.substring(0, Math.min(REASON_LENGTH, line.length())))
+                .map(line -> line.substring(0, Math.min(MAX_REASON_LENGTH, line.length())))
                 .orElse("the build failed");
     }
 

@@ -3,10 +3,9 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.coordinator.doctor.CoreToCoreProbe;
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.RunPlan;
-import io.fizeau.bench.coordinator.progress.Progress;
-import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
+import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.Slices;
 import java.io.IOException;
@@ -30,25 +29,25 @@ final class ScenarioRunner {
     private static final long MIN_PAIR_BYTES = 600L << 20;
 
     /** The factor by which a pair may grow after its warm-up. */
-    private static final double GROWTH = 1.5;
+    private static final double MEMORY_GROWTH_FACTOR = 1.5;
 
     private final RunPlan plan;
     private final Map<String, ForkRunner> runners;
     private final LongSupplier availableBytes;
-    private final Progress progress;
+    private final ProgressListener progress;
     private final BooleanSupplier isStopped;
-    private final Map<Row, String> unsliceable = new HashMap<>();
+    private final Map<PlannedRow, String> unsliceable = new HashMap<>();
     private long pairBytes = MIN_PAIR_BYTES;
 
     /** The receiver of outcomes, in the order of the forks' indexes. */
-    interface Sink {
-        void accept(Row row, ForkOutcome outcome);
+    interface ForkOutcomeConsumer {
+        void accept(PlannedRow row, ForkOutcome outcome);
     }
 
     /**
      * Creates the runner.
      *
-     * @param runners by the name of the variant; they stay the caller's.
+     * @param runners the fork runners by variant name; the caller keeps ownership.
      * @param availableBytes returns the memory that new processes can use.
      * @param isStopped returns whether the run must end now.
      */
@@ -56,7 +55,7 @@ final class ScenarioRunner {
             final RunPlan plan,
             final Map<String, ForkRunner> runners,
             final LongSupplier availableBytes,
-            final Progress progress,
+            final ProgressListener progress,
             final BooleanSupplier isStopped) {
         this.plan = plan;
         this.runners = runners;
@@ -77,14 +76,14 @@ final class ScenarioRunner {
     /**
      * Runs one fork of each row, or fewer if the run is stopped.
      *
-     * @param firstIndex the place of the first fork in the order run.
+     * @param firstIndex the first fork's position in execution order.
      */
-    void run(final List<Row> rows, final int firstIndex, final int round, final Sink sink) {
-        final List<Row> sliced = new ArrayList<>(rows);
+    void run(final List<PlannedRow> rows, final int firstIndex, final int round, final ForkOutcomeConsumer consumer) {
+        final List<PlannedRow> sliced = new ArrayList<>(rows);
         sliced.removeIf(row -> !plan.slices().sliced().containsKey(row) || unsliceable.containsKey(row));
-        final List<Row> alone = new ArrayList<>(rows);
-        alone.removeAll(sliced);
-        final Set<Row> suspects = new HashSet<>();
+        final List<PlannedRow> unsliced = new ArrayList<>(rows);
+        unsliced.removeAll(sliced);
+        final Set<PlannedRow> suspects = new HashSet<>();
         int index = firstIndex;
         boolean isShortOfMemory = false;
         while (sliced.size() > 1 && !isStopped.getAsBoolean()) {
@@ -115,28 +114,29 @@ final class ScenarioRunner {
                         ? Map.of(Slices.GROUP_NOTE, Integer.toString(index))
                         : Map.of(Slices.UNSLICED_NOTE, "too little memory for two clients and servers");
                 if (forks.size() < sliced.size() && !isShortOfMemory && !isStopped.getAsBoolean()) {
-                    progress.onNote("Little memory: only " + forks.size() + " of " + sliced.size()
+                    progress.onNote("Low memory: only " + forks.size() + " of " + sliced.size()
                             + " forks run together, so the intervals are wider.");
                 }
                 isShortOfMemory |= forks.size() < sliced.size();
-                outcomes.forEach(outcome -> sink.accept(sliced.remove(0), outcome.withNotes(notes)));
+                outcomes.forEach(outcome -> consumer.accept(sliced.remove(0), outcome.withNotes(notes)));
                 index += outcomes.size();
             }
-            sliced.stream().filter(unsliceable::containsKey).forEach(alone::add);
-            sliced.removeAll(alone);
+            sliced.stream().filter(unsliceable::containsKey).forEach(unsliced::add);
+            sliced.removeAll(unsliced);
         }
-        alone.addAll(0, sliced);
-        for (final Row row : alone) {
+        unsliced.addAll(0, sliced);
+        for (final PlannedRow row : unsliced) {
             if (!isStopped.getAsBoolean()) {
-                sink.accept(
+                consumer.accept(
                         row,
-                        runAlone(row, index++, round, isShortOfMemory ? "too little memory for the whole group" : ""));
+                        runUnsliced(
+                                row, index++, round, isShortOfMemory ? "too little memory for the whole group" : ""));
             }
         }
     }
 
     /** Host noise can imitate distortion, so that needs two detections in one round. Any other failure counts at once. */
-    private void onFailureInSlices(final Row row, final ForkOutcome outcome, final Set<Row> suspects) {
+    private void onFailureInSlices(final PlannedRow row, final ForkOutcome outcome, final Set<PlannedRow> suspects) {
         if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && suspects.add(row)) {
             progress.onNote("Repeating the group to confirm that slices distort " + row + ": " + outcome.reason());
         } else {
@@ -147,11 +147,11 @@ final class ScenarioRunner {
 
     /** Runs as many of the first rows as fit into memory, and returns their ended forks. */
     private List<SlicedFork> runGroup(
-            final List<Row> rows, final int firstIndex, final int round, final int suspensions) {
+            final List<PlannedRow> rows, final int firstIndex, final int round, final int suspensions) {
         final BooleanSupplier isAborted = () -> isStopped.getAsBoolean() || suspensions != JobControl.suspensions();
         final List<SlicedFork> forks = new ArrayList<>();
         try (SliceGroup group = new SliceGroup(isAborted)) {
-            for (final Row row : rows) {
+            for (final PlannedRow row : rows) {
                 if (isAborted.getAsBoolean() || (!forks.isEmpty() && availableBytes.getAsLong() < pairBytes)) {
                     break;
                 }
@@ -170,8 +170,8 @@ final class ScenarioRunner {
                 }
                 forks.add(fork);
                 group.add(fork);
-                pairBytes = Math.max(pairBytes, (long)
-                        (GROWTH * new HostMemory(HostFiles.ofThisHost()).residentBytes(fork.processes())));
+                pairBytes = Math.max(pairBytes, (long) (MEMORY_GROWTH_FACTOR
+                        * new HostMemory(HostFiles.ofThisHost()).residentBytes(fork.processes())));
             }
             final Map<String, String> params = rows.get(0).params();
             try (CoreToCoreProbe probe = new CoreToCoreProbe(CpuPlacement.choose(
@@ -184,14 +184,14 @@ final class ScenarioRunner {
         return forks;
     }
 
-    private ForkOutcome runAlone(final Row row, final int index, final int round, final String otherReason) {
+    private ForkOutcome runUnsliced(final PlannedRow row, final int index, final int round, final String otherReason) {
         progress.onFork(index, round, row);
         final ForkOutcome outcome = runner(row).run(row, index, round);
         final String reason = unsliceable.getOrDefault(row, otherReason);
         return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
     }
 
-    private ForkRunner runner(final Row row) {
+    private ForkRunner runner(final PlannedRow row) {
         return Objects.requireNonNull(runners.get(row.variant()));
     }
 }

@@ -1,12 +1,13 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.compare.SequentialRule;
+import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
-import io.fizeau.results.run.Stopping;
+import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.run.StoppingStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,30 +16,36 @@ import java.util.Set;
 
 /** The progress of a sequential run: which rows need more rounds, and when to stop. Not thread-safe. */
 public final class SequentialStop {
-    private final SequentialRule rule;
+    private final SequentialStoppingRule rule;
     private final Duration timeLimit;
-    private Stopping state;
+    private StoppingStatus state;
     private Optional<Set<RowKey>> unresolved = Optional.empty();
     private Duration elapsed = Duration.ZERO;
 
-    /** Creates it. The time limit counts only the time in forks, and never prevents the first look. */
-    public SequentialStop(final SequentialRule rule, final Duration timeLimit) {
+    /**
+     * Creates the stopping state. The time limit counts only the time in forks, and never prevents the first interim
+     * analysis.
+     */
+    public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit) {
         this.rule = rule;
         this.timeLimit = timeLimit;
-        this.state = new Stopping(rule.precision(), timeLimit.toSeconds(), Stopping.State.RUNNING);
+        this.state = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), StoppingState.RUNNING);
     }
 
-    Stopping state() {
+    StoppingStatus state() {
         return state;
     }
 
     /** Returns the number of rounds after which the run may stop next. */
     int plannedRounds(final int finishedRounds) {
-        return state.state() == Stopping.State.RUNNING ? rule.nextLook(finishedRounds) : finishedRounds;
+        return state.state() == StoppingState.RUNNING ? rule.nextLook(finishedRounds) : finishedRounds;
     }
 
-    /** Returns whether a row takes part in the next round. A scenario continues if a later look withdraws its verdict. */
-    boolean needs(final Row row) {
+    /**
+     * Returns whether a row takes part in the next round. A scenario continues if a later interim analysis withdraws
+     * its verdict.
+     */
+    boolean needs(final PlannedRow row) {
         return unresolved
                 .map(rows -> rows.contains(new RowKey(row.benchmark(), row.params())))
                 .orElse(true);
@@ -65,19 +72,19 @@ public final class SequentialStop {
             final Duration roundTime,
             final Set<RowKey> unresolvedNow,
             final boolean isTestable) {
-        final boolean isLate =
+        final boolean isOutOfTime =
                 finishedRounds >= rule.nextLook(0) && elapsed.plus(roundTime).compareTo(timeLimit) > 0;
-        // The look at the time limit replaces the remaining ones, so it does not add to the error rate.
-        if (rule.nextLook(finishedRounds - 1) != finishedRounds && !isLate) {
+        // The analysis at the time limit replaces the remaining ones, so it does not add to the error rate.
+        if (rule.nextLook(finishedRounds - 1) != finishedRounds && !isOutOfTime) {
             return;
         }
         unresolved = Optional.of(unresolvedNow);
         if (unresolvedNow.isEmpty()) {
-            state = state.with(isTestable ? Stopping.State.RESOLVED : Stopping.State.NOTHING_TESTABLE);
-        } else if (isLate) {
-            state = state.with(Stopping.State.TIME_LIMIT);
+            state = state.with(isTestable ? StoppingState.RESOLVED : StoppingState.NOTHING_TESTABLE);
+        } else if (isOutOfTime) {
+            state = state.with(StoppingState.TIME_LIMIT);
         } else if (rule.nextLook(finishedRounds) == 0) {
-            state = state.with(Stopping.State.MAX_ROUNDS);
+            state = state.with(StoppingState.MAX_ROUNDS);
         }
     }
 }

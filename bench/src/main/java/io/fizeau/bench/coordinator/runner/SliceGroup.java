@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.protocol.SliceChannel.Turn;
+import io.fizeau.bench.protocol.SliceTurn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +19,7 @@ final class SliceGroup implements AutoCloseable {
     /** A keep-alive disturbs the running fork, so it interrupts only turns that are far longer than a slice. */
     private static final long LONG_TURN_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
-    private final List<SlicedFork> members = new ArrayList<>();
+    private final List<SlicedFork> forks = new ArrayList<>();
     private final BooleanSupplier isAborted;
 
     /** Creates an empty group. All methods return early once {@code isAborted} is true. */
@@ -29,7 +29,7 @@ final class SliceGroup implements AutoCloseable {
 
     /** Takes ownership of a fork, and blocks until it waits for its first turn or has failed. */
     void add(final SlicedFork fork) {
-        members.add(fork);
+        forks.add(fork);
         awaitTurnEnd(fork);
     }
 
@@ -40,7 +40,7 @@ final class SliceGroup implements AutoCloseable {
      * @param coreToCoreNs probes the host before each cycle; returns 0 if it cannot.
      */
     void run(final Random random, final LongSupplier coreToCoreNs) {
-        final List<SlicedFork> order = new ArrayList<>(members);
+        final List<SlicedFork> order = new ArrayList<>(forks);
         long previousEndNs = 0;
         while (order.stream().anyMatch(SlicedFork::isStopped) && !isAborted.getAsBoolean()) {
             final long probeNs = coreToCoreNs.getAsLong();
@@ -66,9 +66,9 @@ final class SliceGroup implements AutoCloseable {
 
     /** Serves the transports' timers in the forks that have been stopped for long. */
     void keepAlive() {
-        for (final SlicedFork fork : members) {
+        for (final SlicedFork fork : forks) {
             if (fork.isStopped() && fork.nsInState() > KEEP_ALIVE_NS && !isAborted.getAsBoolean()) {
-                fork.grant(Turn.KEEP_ALIVE);
+                fork.grant(SliceTurn.KEEP_ALIVE);
                 awaitTurnEnd(fork);
             }
         }
@@ -77,6 +77,6 @@ final class SliceGroup implements AutoCloseable {
     /** Ends all processes of the group, running or stopped. */
     @Override
     public void close() {
-        members.forEach(SlicedFork::close);
+        forks.forEach(SlicedFork::close);
     }
 }

@@ -1,9 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
-import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
 import io.fizeau.bench.jmh.IntervalResult;
 import io.fizeau.bench.protocol.SliceChannel;
+import io.fizeau.bench.protocol.SliceReady;
+import io.fizeau.bench.protocol.SliceTurn;
 import io.fizeau.results.run.Slices;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -30,11 +31,11 @@ import org.openjdk.jmh.results.RunResult;
 
 /** A member of a {@link SliceGroup}: a fork that is either running its turn, stopped, or ended. Used by one thread. */
 final class SlicedFork implements AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final long LINK_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LINK_POLL_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
-    private enum State {
+    private enum SlicedForkState {
         RUNNING,
         STOPPED,
         EXITING,
@@ -42,7 +43,7 @@ final class SlicedFork implements AutoCloseable {
     }
 
     /** The factory of an ended fork's outcome. */
-    interface Outcomes {
+    interface ForkOutcomeFactory {
         ForkOutcome of(@Nullable RunResult result, String failure, Instant startedAt);
     }
 
@@ -51,13 +52,13 @@ final class SlicedFork implements AutoCloseable {
 
     private final Selector selector = Selector.open();
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    private final LiveFork fork;
-    private final Duration turnLimit;
-    private final Outcomes outcomes;
+    private final RunningFork fork;
+    private final Duration turnTimeout;
+    private final ForkOutcomeFactory outcomeFactory;
     private @Nullable SliceChannel channel;
-    private State state = State.RUNNING;
-    private long sinceNs = System.nanoTime();
-    private Duration limit;
+    private SlicedForkState state = SlicedForkState.RUNNING;
+    private long stateEnteredNs = System.nanoTime();
+    private Duration timeout;
     private final List<Slice> slices = new ArrayList<>();
     private long previousEndNs;
     private long coreToCoreNs;
@@ -70,10 +71,10 @@ final class SlicedFork implements AutoCloseable {
      */
     SlicedFork(
             final Path socket,
-            final Supplier<LiveFork> launcher,
-            final Duration warmUpLimit,
-            final Duration turnLimit,
-            final Outcomes outcomes)
+            final Supplier<RunningFork> launcher,
+            final Duration warmUpTimeout,
+            final Duration turnTimeout,
+            final ForkOutcomeFactory outcomeFactory)
             throws IOException {
         try {
             Files.deleteIfExists(socket);
@@ -83,9 +84,9 @@ final class SlicedFork implements AutoCloseable {
             CloseHelper.quietCloseAll(listener, selector);
             throw e;
         }
-        this.limit = warmUpLimit;
-        this.turnLimit = turnLimit;
-        this.outcomes = outcomes;
+        this.timeout = warmUpTimeout;
+        this.turnTimeout = turnTimeout;
+        this.outcomeFactory = outcomeFactory;
         this.fork = launcher.get();
     }
 
@@ -98,17 +99,17 @@ final class SlicedFork implements AutoCloseable {
     void proceed(final long groupEndNs, final long probeNs) {
         previousEndNs = groupEndNs;
         coreToCoreNs = probeNs;
-        grant(SliceChannel.Turn.PROCEED);
+        grant(SliceTurn.PROCEED);
     }
 
     /** Resumes the stopped fork for one turn. */
-    void grant(final SliceChannel.Turn turn) {
-        enter(State.RUNNING);
-        limit = turnLimit;
+    void grant(final SliceTurn turn) {
+        enter(SlicedForkState.RUNNING);
+        timeout = turnTimeout;
         try {
             Objects.requireNonNull(channel).grant(turn);
         } catch (final IOException e) {
-            enter(State.EXITING);
+            enter(SlicedForkState.EXITING);
         }
         fork.processes().forEach(JobControl::resume);
     }
@@ -116,20 +117,20 @@ final class SlicedFork implements AutoCloseable {
     /** Waits briefly for the end of the turn, and stops the fork then. Returns whether the turn is over. */
     boolean poll() {
         try {
-            if (state == State.EXITING) {
-                fork.awaitEnd(POLL);
-            } else if (selector.select(key -> {}, POLL.toMillis()) > 0) {
+            if (state == SlicedForkState.EXITING) {
+                fork.awaitExit(POLL_INTERVAL);
+            } else if (selector.select(key -> {}, POLL_INTERVAL.toMillis()) > 0) {
                 onReadable();
             }
         } catch (final IOException e) {
-            enter(State.EXITING);
+            enter(SlicedForkState.EXITING);
         }
-        if (state != State.STOPPED && !fork.hasEnded() && nsInState() > limit.toNanos()) {
-            abort(ForkRunner.limited(wasStopped ? "a slice" : "the fork", limit));
-        } else if (state != State.STOPPED && fork.hasEnded()) {
+        if (state != SlicedForkState.STOPPED && !fork.hasExited() && nsInState() > timeout.toNanos()) {
+            abort(ForkRunner.timeoutMessage(wasStopped ? "a slice" : "the fork", timeout));
+        } else if (state != SlicedForkState.STOPPED && fork.hasExited()) {
             close();
         }
-        return state == State.STOPPED || state == State.ENDED;
+        return state == SlicedForkState.STOPPED || state == SlicedForkState.ENDED;
     }
 
     private void onReadable() throws IOException {
@@ -139,7 +140,7 @@ final class SlicedFork implements AutoCloseable {
             accepted.configureBlocking(false).register(selector, SelectionKey.OP_READ);
             return;
         }
-        final SliceChannel.Ready ready = channel.awaitReady();
+        final SliceReady ready = channel.awaitReady();
         if (ready.slice() > slices.size()) {
             sliceEndNs = ready.endNs();
             slices.add(new Slice(
@@ -151,11 +152,11 @@ final class SlicedFork implements AutoCloseable {
         final boolean isGuarded = wasStopped || fork.guardProcesses();
         wasStopped = true;
         if (!isGuarded) {
-            abort("no guardian process can be started");
+            abort("cannot start the process reaper");
             return;
         }
         fork.processes().forEach(JobControl::stop);
-        enter(State.STOPPED);
+        enter(SlicedForkState.STOPPED);
         // JMH's runner must have deserialised this slice's results before the next slice needs both CPUs.
         while (fork.iterations() < ready.iteration() && nsInState() < LINK_WAIT_NS) {
             LockSupport.parkNanos(LINK_POLL_NS);
@@ -167,13 +168,13 @@ final class SlicedFork implements AutoCloseable {
         close();
     }
 
-    private void enter(final State next) {
+    private void enter(final SlicedForkState next) {
         state = next;
-        sinceNs = System.nanoTime();
+        stateEnteredNs = System.nanoTime();
     }
 
     boolean isStopped() {
-        return state == State.STOPPED;
+        return state == SlicedForkState.STOPPED;
     }
 
     /** Returns whether a failure of this ended fork may be due to slicing: it was stopped, or it ignored the slices. */
@@ -183,7 +184,7 @@ final class SlicedFork implements AutoCloseable {
 
     /** Returns for how long the fork has been running its turn, or stopped. */
     long nsInState() {
-        return System.nanoTime() - sinceNs;
+        return System.nanoTime() - stateEnteredNs;
     }
 
     /** Returns the {@link System#nanoTime()} at which its last slice ended. */
@@ -199,10 +200,10 @@ final class SlicedFork implements AutoCloseable {
     ForkOutcome outcome() {
         final RunResult result = fork.result();
         if (result != null && !wasStopped) {
-            return outcomes.of(null, "the benchmark never waited for its turn", fork.startedAt);
+            return outcomeFactory.of(null, "the benchmark never waited for its turn", fork.startedAt);
         }
-        return outcomes.of(
-                result == null ? null : JmhJson.computed(result, index -> results(slices.get(index))),
+        return outcomeFactory.of(
+                result == null ? null : JmhJson.memoize(result, index -> results(slices.get(index))),
                 abortReason.isEmpty() ? fork.failure() : abortReason,
                 fork.startedAt);
     }
@@ -222,8 +223,8 @@ final class SlicedFork implements AutoCloseable {
 
     @Override
     public void close() {
-        if (state != State.ENDED) {
-            enter(State.ENDED);
+        if (state != SlicedForkState.ENDED) {
+            enter(SlicedForkState.ENDED);
             fork.close();
             CloseHelper.quietCloseAll(channel, listener, selector);
         }

@@ -1,7 +1,8 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.runfolder.Manifest;
+import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
+import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import java.util.LinkedHashMap;
@@ -16,33 +17,33 @@ public final class TransportEntries {
     private TransportEntries() {}
 
     /** Returns the entries of transports of this build. */
-    public static List<Manifest.TransportEntry> of(
-            final List<ConfiguredTransport> transports, final Function<ConfiguredTransport, Manifest.Kit> verdicts) {
+    public static List<MeasuredTransportEntry> of(
+            final List<ConfiguredTransport> transports, final Function<ConfiguredTransport, TckEntry> tckResults) {
         return transports.stream()
                 .map(transport -> of(
                         Transports.installed(),
                         transport,
                         BuildStatement.transport(transport),
-                        verdicts.apply(transport)))
+                        tckResults.apply(transport)))
                 .toList();
     }
 
     /**
-     * One of them.
+     * Returns the entry of one transport.
      *
-     * @param transport what this build makes of its spec.
-     * @param statement what its build says of it.
-     * @param kit what that build's kit says.
+     * @param transport the spec as resolved by this build.
+     * @param metadata the metadata reported by the transport's own build.
+     * @param tckResult the TCK result of that build.
      */
-    static Manifest.TransportEntry of(
+    static MeasuredTransportEntry of(
             final Transports registry,
             final ConfiguredTransport transport,
-            final Map<String, Object> statement,
-            final Manifest.Kit kit) {
-        final Map<String, Object> fields = new LinkedHashMap<>(statement);
-        fields.put("kit", kit);
-        registry.bare(transport)
-                .ifPresent(bare -> fields.put("bare", bare.spec().text()));
-        return JSON.convertValue(fields, Manifest.TransportEntry.class);
+            final Map<String, Object> metadata,
+            final TckEntry tckResult) {
+        final Map<String, Object> fields = new LinkedHashMap<>(metadata);
+        fields.put("tck", tckResult);
+        registry.baselineOf(transport)
+                .ifPresent(bare -> fields.put("baseSpec", bare.spec().text()));
+        return JSON.convertValue(fields, MeasuredTransportEntry.class);
     }
 }

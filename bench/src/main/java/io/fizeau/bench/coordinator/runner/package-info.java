@@ -1,4 +1,4 @@
-/** Runs the rounds of a run: its forks, their build and their order; also those of another build. */
+/** Run execution: launches the forks of each round, from this build or another one, and records their results. */
 @NullMarked
 package io.fizeau.bench.coordinator.runner;
 

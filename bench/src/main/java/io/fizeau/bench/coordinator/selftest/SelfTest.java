@@ -3,18 +3,18 @@ package io.fizeau.bench.coordinator.selftest;
 import java.time.Duration;
 import java.util.List;
 
-/** An experiment whose answer is known beforehand. Stateless. */
+/** An experiment with a known result, which verifies the harness. Stateless. */
 public abstract class SelfTest {
     private final String name;
     private final String description;
     private final Duration plannedTime;
 
     /**
-     * For subclasses.
+     * Creates a self-test.
      *
-     * @param name what it is called on the command line: lower case, with dashes.
-     * @param description what is done, in one phrase.
-     * @param plannedTime how long it takes; a guess.
+     * @param name the command-line name, in lower case with dashes.
+     * @param description a short phrase.
+     * @param plannedTime the estimated duration.
      */
     SelfTest(final String name, final String description, final Duration plannedTime) {
         this.name = name;
@@ -22,27 +22,26 @@ public abstract class SelfTest {
         this.plannedTime = plannedTime;
     }
 
-    /** {@return what it is called on the command line} */
+    /** Returns the command-line name. */
     public final String name() {
         return name;
     }
 
-    /** {@return what is done, in one phrase} */
+    /** Returns a short description. */
     public final String description() {
         return description;
     }
 
-    /** {@return how long it takes, as a guess} */
+    /** Returns the estimated duration. */
     public final Duration plannedTime() {
         return plannedTime;
     }
 
     /**
-     * Does it. Ends whatever it starts.
+     * Runs the self-test, and stops everything that it starts.
      *
-     * @param runner where it is done.
      * @return at least one outcome.
-     * @throws io.fizeau.core.error.TransportException if nothing can be measured; the message says why.
+     * @throws io.fizeau.core.error.TransportException if nothing can be measured.
      */
-    public abstract List<Outcome> run(SelfTestRunner runner);
+    public abstract List<SelfTestOutcome> run(SelfTestRunner runner);
 }

@@ -3,25 +3,21 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallWindow;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Profile;
-import io.fizeau.bench.coordinator.plan.Row;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.RunPlanner;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
-import io.fizeau.bench.coordinator.runner.Interruption;
-import io.fizeau.bench.coordinator.runner.Rounds;
-import io.fizeau.bench.coordinator.runner.Rounds.RunOutcome;
-import io.fizeau.bench.coordinator.runner.RunFacts;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.RoundRunner;
 import io.fizeau.bench.coordinator.runner.RunLink;
-import io.fizeau.bench.coordinator.selftest.ForkSeries.ForkResults;
-import io.fizeau.bench.coordinator.selftest.ForkSeries.ForkResults.ForkFigures;
-import io.fizeau.bench.coordinator.selftest.TableAnswers.ResultsTable;
-import io.fizeau.bench.coordinator.selftest.Verification.VerificationProgress;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
+import io.fizeau.bench.coordinator.runner.RunOutcome;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.document.OutputFile;
@@ -41,47 +37,44 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Where experiments are done: forks by the same way that {@code fizeau run} takes, down to the run folder and what is read from
- * it, and what is simpler in this JVM. Used by one thread.
+ * The execution environment of self-tests. It runs forks through the same code path as {@code fizeau run}, including
+ * the run folder, and simpler measurements in this JVM. Used by one thread.
  */
 public final class SelfTestRunner {
-    /** A client or server that stands still for less of the time changes no result by more than the tolerances. */
-    private static final double HARMLESS_STALLS = 0.01;
+    /** Below this stalled fraction, stalls change no result by more than the tolerances. */
+    private static final double MAX_STALLED_FRACTION = 0.01;
 
     private final Path runs;
-    private final BiFunction<String, List<ConfiguredTransport>, RunFacts> facts;
-    private final VerificationProgress progress;
-    private final Interruption interruption;
+    private final BiFunction<String, List<ConfiguredTransport>, RunMetadata> metadataFactory;
+    private final SelfTestProgress progress;
+    private final GracefulShutdown shutdown;
     private final List<Path> folders = new ArrayList<>();
-    private volatile double mostStalled; // of what was measured, as a share of the time; by the thread that measures
+    private volatile double maxStalledFraction; // Set by the measuring thread.
 
     /**
-     * Creates it.
+     * Creates a runner.
      *
-     * @param runs where the run folders go.
-     * @param facts what the manifest of a run says, by its label and transports.
-     * @param progress is told how far an experiment is.
-     * @param interruption says when to stop early.
+     * @param runs the parent directory of run folders.
+     * @param metadataFactory creates the metadata of a run from its label and transports.
+     * @param shutdown signals when to stop early.
      */
     public SelfTestRunner(
             final Path runs,
-            final BiFunction<String, List<ConfiguredTransport>, RunFacts> facts,
-            final VerificationProgress progress,
-            final Interruption interruption) {
+            final BiFunction<String, List<ConfiguredTransport>, RunMetadata> metadataFactory,
+            final SelfTestProgress progress,
+            final GracefulShutdown shutdown) {
         this.runs = runs;
-        this.facts = facts;
+        this.metadataFactory = metadataFactory;
         this.progress = progress;
-        this.interruption = interruption;
+        this.shutdown = shutdown;
     }
 
     /**
-     * Runs forks as {@code fizeau run} does.
+     * Runs a series of forks as {@code fizeau run} does.
      *
-     * @param series which ones.
-     * @return what they gave.
-     * @throws TransportException if one of them fails, or the process was told to end.
+     * @throws TransportException if a fork fails, or shutdown was requested.
      */
-    public ForkResults run(final ForkSeries series) {
+    public ForkSeriesResults run(final ForkSeries series) {
         final JmhArguments jmh = JmhArguments.parse(List.of(
                 "-wi", "1",
                 "-w", milliseconds(series.warmup()),
@@ -91,20 +84,20 @@ public final class SelfTestRunner {
     }
 
     /** Runs forks with any JMH arguments. The warm-up is adaptive unless they contain {@code -wi} or {@code -w}. */
-    ForkResults run(final String label, final List<Row> rows, final int rounds, final JmhArguments jmh) {
+    ForkSeriesResults run(final String label, final List<PlannedRow> rows, final int rounds, final JmhArguments jmh) {
         return run(label, rows, rounds, jmh, SlicePlan.NONE);
     }
 
     /** Runs one round in which the rows alternate in time slices, unless the harness finds that a row cannot. */
-    ForkResults runSliced(final String label, final List<Row> rows, final JmhArguments jmh) {
-        final Map<Row, Slicing> sliced = new HashMap<>();
+    ForkSeriesResults runSliced(final String label, final List<PlannedRow> rows, final JmhArguments jmh) {
+        final Map<PlannedRow, Slicing> sliced = new HashMap<>();
         rows.forEach(row -> sliced.put(row, Slicing.of(row, Profile.QUICK, jmh)));
         return run(label, rows, 1, jmh, new SlicePlan(sliced, Map.of(), "time-sliced"));
     }
 
-    private ForkResults run(
+    private ForkSeriesResults run(
             final String label,
-            final List<Row> rows,
+            final List<PlannedRow> rows,
             final int rounds,
             final JmhArguments jmh,
             final SlicePlan slices) {
@@ -112,93 +105,86 @@ public final class SelfTestRunner {
                 .filter(row -> row.params().containsKey("transport"))
                 .map(row -> Transports.installed().resolve(row.transport()))
                 .toList();
-        final Duration forkTime = jmh.forkTime(Profile.QUICK).plus(RunPlanner.FORK_START);
+        final Duration forkTime = jmh.forkTime(Profile.QUICK).plus(RunPlanner.FORK_OVERHEAD);
         final RunPlan plan = new RunPlan(rows, rounds, 1, transports, forkTime).with(slices, forkTime);
-        final Map<Row, List<ForkFigures>> forks = new HashMap<>();
+        final Map<PlannedRow, List<SelfTestForkResult>> forks = new HashMap<>();
         final RunFolder folder = RunFolder.create(runs, Instant.now(), label);
         folders.add(folder.path());
         progress.onForks(plan.forkCount());
-        final RunOutcome outcome = new Rounds(plan, Profile.QUICK, jmh, RunLink.NONE, progress, interruption)
+        final RunOutcome outcome = new RoundRunner(plan, Profile.QUICK, jmh, RunLink.NONE, progress, shutdown)
                 .run(
                         folder,
-                        facts.apply(label, transports),
+                        metadataFactory.apply(label, transports),
                         Map.of("", ForkLaunch.ofThisProcess(jmh.jvm())),
                         Optional.empty(),
                         (row, result) -> {
-                            final ForkFigures figures = new ForkFigures(result);
-                            forks.computeIfAbsent(row, any -> new ArrayList<>()).add(figures);
-                            mostStalled = Math.max(mostStalled, figures.stalledFraction());
+                            final SelfTestForkResult forkResult = new SelfTestForkResult(result);
+                            forks.computeIfAbsent(row, any -> new ArrayList<>()).add(forkResult);
+                            maxStalledFraction = Math.max(maxStalledFraction, forkResult.stalledFraction());
                         });
         requireNotInterrupted();
-        if (!outcome.unwritable().isEmpty()) {
-            throw new TransportException(NextStep.FAIL_RUN, outcome.unwritable());
+        if (!outcome.writeError().isEmpty()) {
+            throw new TransportException(NextStep.FAIL_RUN, outcome.writeError());
         }
-        for (final Row row : rows) {
+        for (final PlannedRow row : rows) {
             if (forks.getOrDefault(row, List.of()).size() < row.rounds()) {
                 throw new TransportException(
                         NextStep.FAIL_RUN,
-                        "a fork failed: " + Objects.requireNonNullElse(progress.lastFailure, "it is missing")
+                        "a fork failed: " + Objects.requireNonNullElse(progress.lastFailure, "its result is missing")
                                 + "; JMH's output is in " + folder.jmhLog());
             }
         }
-        return new ForkResults(folder.path(), forks);
+        return new ForkSeriesResults(folder.path(), forks);
     }
 
     /**
-     * What the machine did while forks ran since {@link #forgetNoise()}, as far as it passes the limits of noise.
-     *
-     * @return texts as in the table; empty if there was nothing, or nobody can tell.
+     * Returns the warnings about host noise since {@link #resetNoise()}; empty if there was none, or it cannot be
+     * detected.
      */
-    List<String> noise() {
-        final Stream<String> stalls = mostStalled > HARMLESS_STALLS
+    List<String> noiseWarnings() {
+        final Stream<String> stalls = maxStalledFraction > MAX_STALLED_FRACTION
                 ? Stream.of(String.format(
-                        Locale.ROOT, "the host stopped client or server for %.0f %% of the time", 100 * mostStalled))
+                        Locale.ROOT,
+                        "the host stalled client or server for %.0f %% of the time",
+                        100 * maxStalledFraction))
                 : Stream.empty();
-        return Stream.concat(stalls, folders.stream().map(ResultsTable::of).flatMap(table -> table.noise().stream()))
+        return Stream.concat(
+                        stalls,
+                        folders.stream().map(SelfTestResults::of).flatMap(table -> table.noiseWarnings().stream()))
                 .distinct()
                 .toList();
     }
 
-    /** Forgets the forks that ran so far. */
-    void forgetNoise() {
-        mostStalled = 0;
+    /** Discards the noise observed so far. */
+    void resetNoise() {
+        maxStalledFraction = 0;
         folders.clear();
     }
 
-    /**
-     * Does something in this JVM that may take seconds. The process does not wait for its end when it is told to end.
-     *
-     * @param work what to do.
-     * @param <T> what it gives.
-     * @return what it gave.
-     */
-    public <T> T here(final Supplier<T> work) {
-        final T given = interruption.interruptibly(() -> {
+    /** Runs work in this JVM and records its stalls. On shutdown, the process exits without waiting for it. */
+    public <T> T runInProcess(final Supplier<T> work) {
+        final T value = shutdown.interruptibly(() -> {
             try (StallDetector detector = StallDetector.open()) {
                 final long startNs = System.nanoTime();
                 final T result = work.get();
                 final long endNs = System.nanoTime();
                 detector.heartbeat(endNs);
                 detector.drain()
-                        .ifPresent(log -> mostStalled =
-                                Math.max(mostStalled, new StallWindow(log, startNs, endNs).stalledFraction()));
+                        .ifPresent(log -> maxStalledFraction =
+                                Math.max(maxStalledFraction, new StallWindow(log, startNs, endNs).stalledFraction()));
                 return result;
             }
         });
         requireNotInterrupted();
-        return given;
+        return value;
     }
 
-    /**
-     * Whether the process was told to end.
-     *
-     * @return true from then on.
-     */
+    /** Returns whether shutdown has been requested. */
     public boolean isInterrupted() {
-        return interruption.isRequested();
+        return shutdown.isRequested();
     }
 
-    /** Prints details that do not fit into an {@link Outcome}. */
+    /** Prints details that do not fit into an {@link SelfTestOutcome}. */
     void print(final String text) {
         progress.onNote(text);
     }
@@ -211,7 +197,7 @@ public final class SelfTestRunner {
     }
 
     private void requireNotInterrupted() {
-        if (interruption.isRequested()) {
+        if (shutdown.isRequested()) {
             throw TransportException.badRequest("interrupted");
         }
     }

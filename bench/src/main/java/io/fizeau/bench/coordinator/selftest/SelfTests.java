@@ -2,45 +2,39 @@ package io.fizeau.bench.coordinator.selftest;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.coordinator.plan.Row;
-import io.fizeau.bench.coordinator.selftest.BurnLayer.BurningLayer;
-import io.fizeau.bench.coordinator.selftest.ForkSeries.ForkResults;
-import io.fizeau.bench.coordinator.selftest.ForkSeries.Measuring;
-import io.fizeau.bench.coordinator.selftest.Outcome.Expectation;
-import io.fizeau.bench.coordinator.selftest.PoissonQueue.LittlesLaw;
-import io.fizeau.bench.coordinator.selftest.TableAnswers.ResultsTable;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.selftest.correction.ValidationCase;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.validity.FindingKind;
-import io.fizeau.transports.link.impair.Direction;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** All experiments. Stateless. */
+/** The registry of self-tests. Stateless. */
 public final class SelfTests {
     private static final List<SelfTest> DEFAULT_SET = Stream.concat(
                     Stream.of(
-                            new ClockCost(),
-                            new BurningLayer(),
-                            new StallingServer(),
-                            PoissonQueue.constant(),
-                            PoissonQueue.exponential(),
-                            new LittlesLaw(),
-                            new SimulatedQueues(),
-                            new UnreachableRate(),
-                            new SlowGenerator(),
-                            new TooManySpinners(),
-                            new SockperfCrossCheck("sockperf", Sockperf.Protocol.TCP, "tcp-nio"),
-                            new SockperfCrossCheck("sockperf", Sockperf.Protocol.UDP, "udp"),
-                            new StallCorrectionExperiment(ValidationCase.select(List.of()), false),
-                            new StallCorrectionExperiment(ValidationCase.select(List.of()), true),
-                            new SlicedOverloadExperiment(),
-                            new Gilbert()),
-                    BadLink.all().stream())
+                            new ClockCostSelfTest(),
+                            new BurnLayerSelfTest(),
+                            new StallingServerSelfTest(),
+                            PoissonQueueSelfTest.constant(),
+                            PoissonQueueSelfTest.exponential(),
+                            new LittlesLawSelfTest(),
+                            new BalancingSelfTest(),
+                            new UnreachableRateSelfTest(),
+                            new SlowGeneratorSelfTest(),
+                            new OversubscriptionSelfTest(),
+                            new SockperfCrossCheck("sockperf", SockperfProtocol.TCP, "tcp-nio"),
+                            new SockperfCrossCheck("sockperf", SockperfProtocol.UDP, "udp"),
+                            new StallCorrectionSelfTest(ValidationCase.select(List.of()), false),
+                            new StallCorrectionSelfTest(ValidationCase.select(List.of()), true),
+                            new SlicedOverloadSelfTest(),
+                            new LossModelSelfTest()),
+                    ImpairedLinkSelfTest.all().stream())
             .toList();
 
     private SelfTests() {}
@@ -52,14 +46,15 @@ public final class SelfTests {
      */
     public static List<SelfTest> stallCorrection(final List<Pattern> cases) {
         final List<ValidationCase> selected = ValidationCase.select(cases);
-        return List.of(new StallCorrectionExperiment(selected, false), new StallCorrectionExperiment(selected, true));
+        return List.of(new StallCorrectionSelfTest(selected, false), new StallCorrectionSelfTest(selected, true));
     }
 
     /**
-     * Returns the selected experiments in the order in which they run.
+     * Returns the selected self-tests in execution order.
      *
-     * @param names experiments such as {@code warm-up/http2}, or groups such as {@code warm-up}; empty for the default set.
-     * @throws TransportException if a name is unknown; the message lists the known ones.
+     * @param names self-tests such as {@code warm-up/http2}, or groups such as {@code warm-up}; empty for the default
+     *     set.
+     * @throws TransportException if a name is unknown. The message lists the known ones.
      */
     public static List<SelfTest> named(final List<String> names) {
         if (names.isEmpty()) {
@@ -67,126 +62,137 @@ public final class SelfTests {
         }
         final List<SelfTest> all = all();
         for (final String name : names) {
-            if (all.stream().noneMatch(experiment -> matches(experiment, name))) {
+            if (all.stream().noneMatch(selfTest -> matches(selfTest, name))) {
                 throw TransportException.badRequest(
                         "--only " + name + " is not known: the known ones are " + String.join(", ", groups()));
             }
         }
         return all.stream()
-                .filter(experiment -> names.stream().anyMatch(name -> matches(experiment, name)))
+                .filter(selfTest -> names.stream().anyMatch(name -> matches(selfTest, name)))
                 .toList();
     }
 
-    /** Returns the names of all experiments, without the transport that follows a slash. */
+    /** Returns the names of all self-tests, without the transport that follows a slash. */
     public static List<String> groups() {
         return all().stream().map(SelfTests::group).distinct().toList();
     }
 
-    /** Adds the long experiments, which run only on request. */
+    /** Returns the default set, and the long self-tests that run only on request. */
     private static List<SelfTest> all() {
         final List<SelfTest> all = new ArrayList<>(DEFAULT_SET);
         Stream.of("tcp-nio", "aeron-udp", "aeron-ipc")
-                .map(IdleStallsExperiment::new)
+                .map(IdleStallsSelfTest::new)
                 .forEach(all::add);
-        all.addAll(WarmUpExperiment.forAllTransports());
+        all.addAll(WarmUpSelfTest.forAllTransports());
         return all;
     }
 
-    private static boolean matches(final SelfTest experiment, final String name) {
-        return experiment.name().equals(name) || group(experiment).equals(name);
+    private static boolean matches(final SelfTest selfTest, final String name) {
+        return selfTest.name().equals(name) || group(selfTest).equals(name);
     }
 
-    private static String group(final SelfTest experiment) {
-        return experiment.name().split("/", 2)[0];
+    private static String group(final SelfTest selfTest) {
+        return selfTest.name().split("/", 2)[0];
     }
 
-    /** Real requests to ten servers that use no processor, against their queues with the same arrivals, choices and service times. */
-    private static final class SimulatedQueues extends SelfTest {
+    /**
+     * A comparison of real requests to ten simulated servers, which use no CPU, with a queueing model that has the same
+     * arrivals, choices and service times.
+     */
+    private static final class BalancingSelfTest extends SelfTest {
         private static final Duration WARMUP = Duration.ofSeconds(3);
-        private static final Duration TIME = Duration.ofSeconds(10);
-        private static final double PERCENT = 5;
+        private static final Duration DURATION = Duration.ofSeconds(10);
+        private static final double TOLERANCE_PERCENT = 5;
         private static final double NS_PER_MS = 1e6;
 
-        SimulatedQueues() {
+        BalancingSelfTest() {
             super("balancing", "ten simulated servers, two choices for each request, load 0.9", Duration.ofSeconds(16));
         }
 
         @Override
-        public List<Outcome> run(final SelfTestRunner runner) {
-            final Row row = ForkSeries.balanced("policy=two-choices", "load=0.9");
-            final var fork =
-                    runner.run(ForkSeries.once(name(), row, WARMUP, TIME)).first(row);
-            return List.of(Expectation.withinPercent(fork.figure("balancing:expected") / NS_PER_MS, PERCENT, "ms")
-                    .judge(
-                            name(),
-                            "mean, by the servers' queues",
-                            fork.figure("balancing:mean") / NS_PER_MS,
-                            "the queues got the same arrivals, choices and service times"));
+        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+            final PlannedRow row = ForkSeries.balanced("policy=two-choices", "load=0.9");
+            final var fork = runner.run(ForkSeries.singleFork(name(), row, WARMUP, DURATION))
+                    .first(row);
+            return List.of(
+                    Expectation.withinPercent(fork.metric("balancing:expected") / NS_PER_MS, TOLERANCE_PERCENT, "ms")
+                            .evaluate(
+                                    name(),
+                                    "mean, by queueing model",
+                                    fork.metric("balancing:mean") / NS_PER_MS,
+                                    "the model has the same arrivals, choices and service times"));
         }
     }
 
     /**
-     * What a reading of the clock costs: as the benchmark says it, in a tight loop of our own, and in one in C. All three are the least
-     * of many short batches, which fit between the interruptions of a busy machine.
+     * A comparison of the cost of a clock read in the JMH benchmark, a tight Java loop and a C loop. Each is the min of
+     * many short batches, which fit between the interruptions on a busy host.
      */
-    private static final class ClockCost extends SelfTest {
+    private static final class ClockCostSelfTest extends SelfTest {
         /**
-         * JMH's loop has a method call and a black hole of its own, nanoTime a call into the JVM: one to three nanoseconds of twenty to
-         * forty. And the three are measured one after the other, on a processor whose pace is not ours to set.
+         * JMH's loop adds a method call and a blackhole, and nanoTime a call into the JVM: 1 to 3 ns out of 20 to 40
+         * ns. The CPU frequency can also change between the three measurements.
          */
         private static final double TOLERANCE_PERCENT = 20;
 
         private static final String NS = "ns";
 
-        ClockCost() {
-            super("clock", "the clock's cost by the benchmark, by a tight loop and by one in C", Duration.ofSeconds(5));
+        ClockCostSelfTest() {
+            super(
+                    "clock",
+                    "the cost of a clock read in the benchmark, a Java loop and a C loop",
+                    Duration.ofSeconds(5));
         }
 
         @Override
-        public List<Outcome> run(final SelfTestRunner runner) {
-            final Row row = ForkSeries.clock();
+        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+            final PlannedRow row = ForkSeries.clock();
             final double benchmarkNs = runner.run(
                             new ForkSeries(name(), List.of(row), 1, Duration.ofMillis(500), 300, Duration.ofMillis(2)))
                     .first(row)
-                    .leastScore();
-            final double loopNs = runner.here(ClockLoops::inJava);
+                    .minScore();
+            final double loopNs = runner.runInProcess(ClockCostLoops::measureJavaNs);
             return List.of(
                     Expectation.withinPercent(loopNs, TOLERANCE_PERCENT, NS)
-                            .judge(name(), "clockCost, against a loop in Java", benchmarkNs, ""),
-                    againstC(loopNs, runner.here(ClockLoops::inC)));
+                            .evaluate(name(), "clockCost, compared with a Java loop", benchmarkNs, ""),
+                    compareWithC(loopNs, runner.runInProcess(ClockCostLoops::measureNative)));
         }
 
-        private Outcome againstC(final double loopNs, final ClockLoops.Compiled compiled) {
-            final String what = "loop in Java, against a loop in C";
-            return compiled.trouble().isEmpty()
-                    ? Expectation.withinPercent(compiled.costNs(), TOLERANCE_PERCENT, NS)
-                            .judge(name(), what, loopNs, "")
-                    : Outcome.skipped(name(), what, compiled.trouble());
+        private SelfTestOutcome compareWithC(final double loopNs, final NativeClockCost nativeCost) {
+            final String metric = "Java loop, compared with a C loop";
+            return nativeCost.error().isEmpty()
+                    ? Expectation.withinPercent(nativeCost.costNs(), TOLERANCE_PERCENT, NS)
+                            .evaluate(name(), metric, loopNs, "")
+                    : SelfTestOutcome.skipped(name(), metric, nativeCost.error());
         }
     }
 
     /**
-     * The schedule of a bad link by itself: which packets independent loss takes, and how often and how long bursts are. Gilbert's model
-     * loses p / (p + r) of the packets in bursts of 1 / r in the mean (E. N. Gilbert, Bell System Technical Journal 39, 1960).
+     * A check of the loss schedule alone: the drops under independent loss, and the loss rate and burst length of the
+     * Gilbert model. That model loses p / (p + r) of the packets, in bursts of mean length 1 / r (E. N. Gilbert, Bell
+     * System Technical Journal 39, 1960).
      */
-    private static final class Gilbert extends SelfTest {
+    private static final class LossModelSelfTest extends SelfTest {
         private static final int MILLION = 1_000_000;
         private static final int DATAGRAMS = 20_000;
-        private static final double LOSS = 0.0025 / (0.0025 + 0.25);
+        private static final double LOSS_RATE = 0.0025 / (0.0025 + 0.25);
         private static final double LOSS_TOLERANCE_PERCENT = 8;
-        private static final double BURST = 4;
+        private static final double MEAN_BURST_LENGTH = 4;
         private static final double BURST_TOLERANCE = 0.25;
 
-        Gilbert() {
-            super("link-schedule", "the seeded schedule of a bad link, before any packet", Duration.ofSeconds(1));
+        LossModelSelfTest() {
+            super(
+                    "link-schedule",
+                    "the seeded loss schedule of an impaired link, without traffic",
+                    Duration.ofSeconds(1));
         }
 
         @Override
-        public List<Outcome> run(final SelfTestRunner runner) {
+        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
             final int independent =
-                    Impairment.parse("loss=1%:seed=42").lostOfFirst(Direction.TO_SERVER, DATAGRAMS).length;
+                    Impairment.parse("loss=1%:seed=42").lostIndices(LinkDirection.TO_SERVER, DATAGRAMS).length;
             final int[] lost =
-                    Impairment.parse("gilbert=0.0025/0.25:seed=42").lostOfFirst(Direction.TO_SERVER, MILLION);
+                    Impairment.parse("gilbert=0.0025/0.25:seed=42").lostIndices(LinkDirection.TO_SERVER, MILLION);
             int bursts = 0;
             for (int i = 0; i < lost.length; i++) {
                 if (i == 0 || lost[i] != lost[i - 1] + 1) {
@@ -194,106 +200,107 @@ public final class SelfTests {
                 }
             }
             return List.of(
-                    Expectation.within(BadLink.KNOWN_DROPS, 0, "of 20000")
-                            .judge(name(), "lost at 1 %, seed 42", independent, ""),
-                    Expectation.withinPercent(LOSS, LOSS_TOLERANCE_PERCENT, "")
-                            .judge(
+                    Expectation.within(ImpairedLinkSelfTest.EXPECTED_DROPS, 0, "of 20000")
+                            .evaluate(name(), "lost at 1 %, seed 42", independent, ""),
+                    Expectation.withinPercent(LOSS_RATE, LOSS_TOLERANCE_PERCENT, "")
+                            .evaluate(
                                     name(),
-                                    "Gilbert .0025/.25: share lost of a million",
+                                    "Gilbert .0025/.25: loss rate of a million",
                                     (double) lost.length / MILLION,
                                     ""),
-                    Expectation.within(BURST, BURST_TOLERANCE, "packets")
-                            .judge(name(), "Gilbert .0025/.25: mean burst", (double) lost.length / bursts, ""));
+                    Expectation.within(MEAN_BURST_LENGTH, BURST_TOLERANCE, "packets")
+                            .evaluate(name(), "Gilbert .0025/.25: mean burst", (double) lost.length / bursts, ""));
         }
     }
 
     /**
-     * Messages fall due twice as often as the server can answer them. The table must call the row invalid, say why, and claim no latency:
-     * there is none, the queue grows for as long as one looks. Messages are long, so that the kernel's buffers do not hide it.
+     * A check of overload detection. The offered rate is twice the server's capacity, so the queue grows without bound.
+     * The results must mark the row as invalid, give the reason, and report no latency. Messages are large, so that
+     * kernel buffers do not hide the overload.
      */
-    private static final class UnreachableRate extends SelfTest {
-        UnreachableRate() {
-            super("unreachable", "2 000/s offered to a server that can do 1 000/s", Duration.ofSeconds(10));
+    private static final class UnreachableRateSelfTest extends SelfTest {
+        UnreachableRateSelfTest() {
+            super("unreachable", "2 000/s offered to a server with a capacity of 1 000/s", Duration.ofSeconds(10));
         }
 
         @Override
-        public List<Outcome> run(final SelfTestRunner runner) {
-            final Row row =
-                    ForkSeries.open("messageBytes=16384", "rate=2000", "service=constant:1ms", "deadline=200ms");
-            final ForkResults results =
-                    runner.run(ForkSeries.once(name(), row, Duration.ofSeconds(1), Duration.ofSeconds(4)));
-            final ResultsTable table = ResultsTable.of(results.folder());
-            final String counts = results.first(row).ledger("accepted") + " of "
-                    + results.first(row).ledger("due") + " accepted";
+        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+            final PlannedRow row =
+                    ForkSeries.openLoop("messageBytes=16384", "rate=2000", "service=constant:1ms", "deadline=200ms");
+            final ForkSeriesResults results =
+                    runner.run(ForkSeries.singleFork(name(), row, Duration.ofSeconds(1), Duration.ofSeconds(4)));
+            final SelfTestResults table = SelfTestResults.of(results.folder());
+            final String counts = results.first(row).messageCount("accepted") + " of "
+                    + results.first(row).messageCount("scheduled") + " accepted";
             return List.of(
-                    TableAnswers.invalid(name(), "the table's verdict", table, FindingKind.RATE_NOT_REACHED, counts),
-                    Outcome.answer(
+                    FindingChecks.expectInvalid(
+                            name(), "validity of the row", table, FindingKind.RATE_NOT_REACHED, counts),
+                    SelfTestOutcome.categorical(
                             name(),
-                            "latency claimed",
+                            "latency reported",
                             "none",
-                            table.claimsLatency() ? "some" : "none",
-                            !table.claimsLatency(),
+                            table.reportsLatency() ? "some" : "none",
+                            !table.reportsLatency(),
                             counts));
         }
     }
 
     /**
-     * More threads spin than there are processors for them: each waits for another to lose its turn, and a round trip takes time slices
-     * instead of microseconds. Once both ends spin on one processor of several, and once both transports' own threads spin where a single
-     * processor is allowed. The table must say so instead of telling the transport's latency.
+     * A check that CPU oversubscription is detected. With more spinning threads than CPUs, a round trip takes scheduler
+     * time slices instead of microseconds. In one case client and server are pinned to the same CPU; in the other,
+     * their internal threads spin while only one CPU is allowed. The results must report this instead of a latency.
      */
-    private static final class TooManySpinners extends SelfTest {
-        /** Spins however few processors there are, because somebody asks for it. */
-        private static final String SPINNING = Measuring.TRANSPORT + "?driving=own&idle=spin";
+    private static final class OversubscriptionSelfTest extends SelfTest {
+        /** Spins regardless of the CPU count, because the spec requests it explicitly. */
+        private static final String SPINNING_TRANSPORT = SelfTestFixtures.TRANSPORT + "?threading=internal&idle=spin";
 
-        TooManySpinners() {
-            super(
-                    "spinners",
-                    "two spinning threads on one processor, and more than are allowed",
-                    Duration.ofSeconds(18));
+        OversubscriptionSelfTest() {
+            super("spinners", "two spinning threads on one CPU, by pinning and by CPU set", Duration.ofSeconds(18));
         }
 
         @Override
-        public List<Outcome> run(final SelfTestRunner runner) {
-            return List.of(inOnePlace(runner), withTooFewCpus(runner));
+        public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+            return List.of(withSharedCpu(runner), withTooFewCpus(runner));
         }
 
-        private Outcome inOnePlace(final SelfTestRunner runner) {
+        private SelfTestOutcome withSharedCpu(final SelfTestRunner runner) {
             if (CpuAffinity.allowed().size() < 2) {
-                return Outcome.skipped(
-                        name(), "two on one of several", "on a single processor no end spins by default");
+                return SelfTestOutcome.skipped(
+                        name(),
+                        "pinned to the same CPU",
+                        "on a single CPU, neither client nor server spins by default");
             }
             final String cpu = Integer.toString(CpuAffinity.allowed().get(0));
-            return verdict(
+            return expectInvalid(
                     runner,
-                    "two on one of several",
-                    ForkSeries.closed(Measuring.TRANSPORT, 1, "clientCpu=" + cpu, "serverCpu=" + cpu),
+                    "pinned to the same CPU",
+                    ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "clientCpu=" + cpu, "serverCpu=" + cpu),
                     FindingKind.CPU_SHARED);
         }
 
-        private Outcome withTooFewCpus(final SelfTestRunner runner) {
-            final CpuSet all = CpuAffinity.allowed();
-            // Processes inherit it from the thread that starts them.
-            final String trouble = CpuAffinity.set(CpuSet.of(all.get(0)));
-            if (!trouble.isEmpty()) {
-                return Outcome.skipped(name(), "two where one is allowed", trouble);
+        private SelfTestOutcome withTooFewCpus(final SelfTestRunner runner) {
+            final CpuSet allowed = CpuAffinity.allowed();
+            // Child processes inherit the CPU affinity of the thread that starts them.
+            final String error = CpuAffinity.set(CpuSet.of(allowed.get(0)));
+            if (!error.isEmpty()) {
+                return SelfTestOutcome.skipped(name(), "only one CPU allowed", error);
             }
             try {
-                return verdict(
+                return expectInvalid(
                         runner,
-                        "two where one is allowed",
-                        ForkSeries.closed(SPINNING, 1),
+                        "only one CPU allowed",
+                        ForkSeries.closedLoop(SPINNING_TRANSPORT, 1),
                         FindingKind.CPUS_OVERSUBSCRIBED);
             } finally {
-                CpuAffinity.set(all);
+                CpuAffinity.set(allowed);
             }
         }
 
-        private Outcome verdict(
-                final SelfTestRunner runner, final String what, final Row row, final FindingKind expected) {
-            final ForkResults results =
-                    runner.run(ForkSeries.once(name(), row, Duration.ofMillis(500), Duration.ofSeconds(2)));
-            return TableAnswers.invalid(name(), what, ResultsTable.of(results.folder()), expected, "");
+        private SelfTestOutcome expectInvalid(
+                final SelfTestRunner runner, final String metric, final PlannedRow row, final FindingKind expected) {
+            final ForkSeriesResults results =
+                    runner.run(ForkSeries.singleFork(name(), row, Duration.ofMillis(500), Duration.ofSeconds(2)));
+            return FindingChecks.expectInvalid(name(), metric, SelfTestResults.of(results.folder()), expected, "");
         }
     }
 }

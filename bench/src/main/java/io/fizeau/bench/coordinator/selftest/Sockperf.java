@@ -3,10 +3,10 @@ package io.fizeau.bench.coordinator.selftest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.coordinator.runner.Interruption.Children;
+import io.fizeau.bench.coordinator.runner.ChildProcesses;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
-import io.fizeau.transports.link.namespace.Command;
+import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs sockperf's ping-pong test on loopback, with both ends spinning on non-blocking sockets. Immutable.
+ * A runner for sockperf's ping-pong test on loopback, with client and server spinning on non-blocking sockets.
+ * Immutable.
  *
  * @param program the executable.
  * @param placement the CPUs of client and server.
@@ -38,18 +39,12 @@ record Sockperf(Path program, CpuPlacement placement) {
     /** Ends the spinning server even if this JVM is killed. */
     private static final String SERVER_LIFETIME = "30s";
 
-    /** A protocol that sockperf measures. */
-    enum Protocol {
-        TCP,
-        UDP
-    }
-
     /**
      * Measures the median full RTT in microseconds. Blocks for the duration plus about two seconds, and ends both processes.
      *
      * @throws TransportException if sockperf fails or reports no median.
      */
-    double medianRttUs(final Protocol protocol, final int messageBytes, final Duration duration) {
+    double medianRttUs(final SockperfProtocol protocol, final int messageBytes, final Duration duration) {
         final CpuSet allowed = CpuAffinity.allowed();
         try {
             final int port = freePort(protocol);
@@ -68,9 +63,9 @@ record Sockperf(Path program, CpuPlacement placement) {
             try {
                 pin(CpuSet.of(placement.client(), allowed));
                 awaitBound(server, protocol, port);
-                return parseMedianUs(Command.must(clientCommand));
+                return parseMedianUs(SystemCommand.runChecked(clientCommand));
             } finally {
-                Children.end(server);
+                ChildProcesses.terminate(server);
             }
         } catch (final IOException e) {
             throw new TransportException(NextStep.FAIL_RUN, "cannot run sockperf: " + e.getMessage(), e);
@@ -90,10 +85,10 @@ record Sockperf(Path program, CpuPlacement placement) {
         return Double.parseDouble(median.group(1));
     }
 
-    private List<String> command(final String mode, final Protocol protocol, final int port) {
+    private List<String> command(final String mode, final SockperfProtocol protocol, final int port) {
         final List<String> command = new ArrayList<>(
                 List.of(program.toString(), mode, "--ip=" + LOOPBACK, "--port=" + port, "--nonblocked"));
-        if (protocol == Protocol.TCP) {
+        if (protocol == SockperfProtocol.TCP) {
             command.add("--tcp");
         }
         return command;
@@ -107,15 +102,17 @@ record Sockperf(Path program, CpuPlacement placement) {
         }
     }
 
-    private static int freePort(final Protocol protocol) throws IOException {
-        try (NetworkChannel channel = protocol == Protocol.TCP ? ServerSocketChannel.open() : DatagramChannel.open()) {
+    private static int freePort(final SockperfProtocol protocol) throws IOException {
+        try (NetworkChannel channel =
+                protocol == SockperfProtocol.TCP ? ServerSocketChannel.open() : DatagramChannel.open()) {
             return ((InetSocketAddress) channel.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                             .getLocalAddress())
                     .getPort();
         }
     }
 
-    private static void awaitBound(final Process server, final Protocol protocol, final int port) throws IOException {
+    private static void awaitBound(final Process server, final SockperfProtocol protocol, final int port)
+            throws IOException {
         final Path sockets = Path.of("/proc/net", protocol.name().toLowerCase(Locale.ROOT));
         final String unconnectedSocket = String.format(Locale.ROOT, ":%04X 00000000:0000", port);
         final long startNs = System.nanoTime();

@@ -3,11 +3,9 @@ package io.fizeau.bench.coordinator.selftest;
 import com.sun.jna.Platform;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
-import io.fizeau.bench.coordinator.plan.Row;
-import io.fizeau.bench.coordinator.selftest.Outcome.Expectation;
-import io.fizeau.bench.coordinator.selftest.Sockperf.Protocol;
-import io.fizeau.bench.jmh.LatencyFigures;
-import io.fizeau.transports.link.namespace.Command;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.transports.link.namespace.SystemCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,10 +29,10 @@ final class SockperfCrossCheck extends SelfTest {
     private static final double NS_PER_US = 1e3;
 
     private final String program;
-    private final Protocol protocol;
+    private final SockperfProtocol protocol;
     private final String transport;
 
-    SockperfCrossCheck(final String program, final Protocol protocol, final String transport) {
+    SockperfCrossCheck(final String program, final SockperfProtocol protocol, final String transport) {
         super(
                 "sockperf-" + protocol.name().toLowerCase(Locale.ROOT),
                 "RTT of " + transport + " compared with sockperf",
@@ -45,15 +43,16 @@ final class SockperfCrossCheck extends SelfTest {
     }
 
     @Override
-    public List<Outcome> run(final SelfTestRunner runner) {
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
         final String metric = "raw p50 RTT, " + transport + " / sockperf";
-        final Optional<Path> executable = Command.find(program);
+        final Optional<Path> executable = SystemCommand.find(program);
         if (executable.isEmpty()) {
-            return List.of(Outcome.skipped(name(), metric, program + " is not installed (Debian package: sockperf)"));
+            return List.of(
+                    SelfTestOutcome.skipped(name(), metric, program + " is not installed (Debian package: sockperf)"));
         }
         final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed());
         if (placement.server().isEmpty() || !Platform.isLinux()) {
-            return List.of(Outcome.skipped(name(), metric, "requires Linux and two cores"));
+            return List.of(SelfTestOutcome.skipped(name(), metric, "requires Linux and two cores"));
         }
         final Sockperf sockperf = new Sockperf(executable.get(), placement);
         final double[] fizeauUs = new double[PAIRS];
@@ -69,10 +68,10 @@ final class SockperfCrossCheck extends SelfTest {
                 fizeauUs[pair] = medianRttUs(runner);
             }
         }
-        return List.of(judge(metric, fizeauUs, sockperfUs));
+        return List.of(evaluate(metric, fizeauUs, sockperfUs));
     }
 
-    Outcome judge(final String metric, final double[] fizeauUs, final double[] sockperfUs) {
+    SelfTestOutcome evaluate(final String metric, final double[] fizeauUs, final double[] sockperfUs) {
         final double[] ratios = IntStream.range(0, fizeauUs.length)
                 .mapToDouble(pair -> fizeauUs[pair] / sockperfUs[pair])
                 .sorted()
@@ -81,14 +80,14 @@ final class SockperfCrossCheck extends SelfTest {
                 .mapToObj(pair -> String.format(Locale.ROOT, "%.2f/%.2f", fizeauUs[pair], sockperfUs[pair]))
                 .collect(Collectors.joining(", ", "pairs in us: ", ""));
         return Expectation.withinPercent(1, TOLERANCE_PERCENT, "")
-                .judge(name(), metric, ratios[ratios.length / 2], pairs);
+                .evaluate(name(), metric, ratios[ratios.length / 2], pairs);
     }
 
     private double medianRttUs(final SelfTestRunner runner) {
-        final Row row = ForkSeries.closed(transport, 1, "messageBytes=" + MESSAGE_BYTES);
-        return runner.run(ForkSeries.once(name(), row, DURATION, DURATION))
+        final PlannedRow row = ForkSeries.closedLoop(transport, 1, "messageBytes=" + MESSAGE_BYTES);
+        return runner.run(ForkSeries.singleFork(name(), row, DURATION, DURATION))
                         .first(row)
-                        .latency(LatencyFigures.SERVICE)
+                        .latency(IterationMetrics.SERVICE)
                         .percentileNs(50)
                 / NS_PER_US;
     }

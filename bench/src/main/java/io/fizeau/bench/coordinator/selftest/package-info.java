@@ -1,4 +1,4 @@
-/** Whether the instrument is right: experiments whose answer is known beforehand, and how one is run, judged and shown. */
+/** Self-tests of the harness: experiments with known results, and their execution, evaluation and reporting. */
 @NullMarked
 package io.fizeau.bench.coordinator.selftest;
 

@@ -2,274 +2,250 @@ package io.fizeau.bench.coordinator.sweep;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * The search for the highest rate that holds. A state machine: outcomes of probes in, the next rate to probe out; it knows neither
- * time nor transports. Used by one thread.
+ * A state machine that searches for the max sustainable rate. It consumes probe outcomes and returns the next rate to
+ * probe. Not thread-safe.
  *
- * <ol>
- *   <li>Rise: the rate doubles as long as it holds. One probe that holds is enough to go on. One that fails is repeated up to the
- *       number of repeats; the rise ends at a rate that failed in all of them.
- *   <li>Narrowing: the two ends move towards each other by bisection of the logarithm, and each rate that is tried gets
- *       its repeats, until two of them disagree. The lower end is the highest rate that held in all its probes, with no rate below it that failed in half of its own or
- *       more; the upper end the lowest that failed in all of them, above every rate that ever held. A rate at which repeats disagree is
- *       neither, so it stays inside the bracket, and both ends are sought on their own side of it.
- *   <li>The end: when nothing is left to try that is further than the precision from its neighbours, and the lower end has all its
- *       repeats. The bracket is then as narrow as the precision, or as wide as the disagreement.
- * </ol>
+ * <ol> <li>Ramp-up: the rate doubles after each passed probe. A failed probe is repeated; the ramp-up ends at a rate
+ * that failed in all repeats.
+ *   <li>Bisection: the bracket is bisected on a log scale. Each rate is repeated until it has all its repeats or two of
+ *       them disagree. The lower bound is the highest rate that passed all its probes and has no lower rate that failed
+ *       at least as often as it passed. The upper bound is the lowest rate that failed all its probes and lies above
+ *       every rate that ever passed. A rate with mixed outcomes stays inside the bracket, and the bounds are searched
+ *       on either side of it.
+ *   <li>Termination: no gap next to a bound is wider than the precision, and the lower bound has all its repeats. </ol>
  *
- * <p>Asking all repeats to agree, on both sides alike, is what makes the bracket hold the true edge: with a majority for the upper end,
- * forks whose edges are spread by 3 % left it below the true edge in 18 % of simulated searches; so, in 2 to 3 %.
+ * <p>Both bounds require unanimous repeats so that the bracket contains the true saturation point. In simulations with
+ * a 3% spread between forks, a majority vote put the upper bound below the true value in 18% of searches; unanimity
+ * does so in 2 to 3%.
  */
 final class RateSearch {
-    /** A search that needs more is in a machine too restless for it, and says what it has. */
-    static final int MOST_PROBES = 60;
+    /** The probe budget. A search that exhausts it, as on a noisy host, ends with the current bracket. */
+    static final int MAX_PROBES = 60;
 
-    private static final double RISE = 2;
-    /** Rates are round enough to be read. A thousandth is far below any precision that can be asked for. */
-    private static final MathContext DIGITS = new MathContext(4);
-    /** How often the rate will double, for guessing the time before anything is known. */
-    private static final int USUAL_DOUBLINGS = 9;
+    private static final double RAMP_UP_FACTOR = 2;
+    /** Rounds rates to 4 significant digits for readability; this is far finer than any allowed precision. */
+    private static final MathContext RATE_ROUNDING = new MathContext(4);
+    /** The typical number of doublings in the ramp-up, for time estimates. */
+    private static final int TYPICAL_DOUBLINGS = 9;
 
-    private final double fromPerSecond;
-    private final double limitPerSecond;
+    private final double initialRatePerSecond;
+    private final double maxRatePerSecond;
     private final double precision;
     private final int repeats;
-    private final TreeMap<Double, Tally> tallies = new TreeMap<>();
-    private int probes; // by onOutcome
-    private double trying = Double.NaN; // by next: the rate of the narrowing that does not have all its repeats yet
+    private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
+    private int probeCount; // written by onOutcome
+    private double currentRate = Double.NaN; // written by next: the bisection rate that still needs repeats
 
     /**
      * Creates a search.
      *
-     * @param fromPerSecond the first rate.
-     * @param limitPerSecond the highest that can be offered.
-     * @param precision how narrow the bracket should be: 0.05 is 5 %.
-     * @param repeats how many independent probes decide about a rate.
+     * @param initialRatePerSecond the initial rate.
+     * @param maxRatePerSecond the max rate that can be offered.
+     * @param precision the target relative width of the bracket; 0.05 is 5%.
+     * @param repeats the number of independent probes per rate.
      */
-    RateSearch(final double fromPerSecond, final double limitPerSecond, final double precision, final int repeats) {
-        this.fromPerSecond = fromPerSecond;
-        this.limitPerSecond = limitPerSecond;
+    RateSearch(
+            final double initialRatePerSecond,
+            final double maxRatePerSecond,
+            final double precision,
+            final int repeats) {
+        this.initialRatePerSecond = initialRatePerSecond;
+        this.maxRatePerSecond = maxRatePerSecond;
         this.precision = precision;
         this.repeats = repeats;
     }
 
-    /** The rate to probe next; empty if the search is over. Answers the same until an outcome arrives. */
+    /**
+     * Returns the next rate to probe, or empty if the search has finished. The result changes only after
+     * {@link #onOutcome}.
+     */
     OptionalDouble next() {
-        if (probes >= MOST_PROBES) {
+        if (probeCount >= MAX_PROBES) {
             return OptionalDouble.empty();
         }
-        if (tallies.isEmpty()) {
-            return OptionalDouble.of(fromPerSecond);
+        if (countsByRate.isEmpty()) {
+            return OptionalDouble.of(initialRatePerSecond);
         }
-        return isRising() ? nextOfRise() : nextOfNarrowing();
+        return isRampingUp() ? nextRampUpRate() : nextBisectionRate();
     }
 
-    /** A probe of a rate has ended. */
-    void onOutcome(final double ratePerSecond, final Outcome outcome) {
-        tallies.computeIfAbsent(ratePerSecond, any -> new Tally()).add(outcome);
-        probes++;
+    /** Records the outcome of a probe. */
+    void onOutcome(final double ratePerSecond, final ProbeOutcome outcome) {
+        countsByRate.computeIfAbsent(ratePerSecond, any -> new OutcomeCounts()).add(outcome);
+        probeCount++;
     }
 
-    /** Where the edge lies by what is known so far. */
-    Bracket bracket() {
-        final double held = lowerEnd();
-        final double failed = isRising() ? Double.NaN : upperEnd();
+    /** Returns the current bounds of the max sustainable rate. */
+    RateBracket bracket() {
+        final double passed = lowerBound();
+        final double failed = isRampingUp() ? Double.NaN : upperBound();
         if (next().isPresent()) {
-            return new Bracket(held, failed, Bracket.State.UNFINISHED);
+            return new RateBracket(passed, failed, RateBracket.SearchState.UNFINISHED);
         }
-        if (held == 0) {
-            return new Bracket(held, failed, Bracket.State.NONE_HELD);
+        if (passed == 0) {
+            return new RateBracket(passed, failed, RateBracket.SearchState.NONE_SUSTAINED);
         }
         if (Double.isNaN(failed)) {
-            return new Bracket(held, failed, Bracket.State.NO_LIMIT);
+            return new RateBracket(passed, failed, RateBracket.SearchState.NO_LIMIT);
         }
-        return new Bracket(held, failed, isFar(held, failed) ? Bracket.State.DISPUTED : Bracket.State.FOUND);
+        return new RateBracket(
+                passed,
+                failed,
+                exceedsPrecision(passed, failed)
+                        ? RateBracket.SearchState.INCONSISTENT
+                        : RateBracket.SearchState.FOUND);
     }
 
-    /** About how many probes are still to come. */
-    int probesLeft() {
+    /** Estimates the number of remaining probes. */
+    int remainingProbes() {
         if (next().isEmpty()) {
             return 0;
         }
-        final int rising = isRising() ? Math.max(1, USUAL_DOUBLINGS - tallies.size()) + repeats : 0;
-        final double wide = isRising() ? RISE : upperEnd() / Math.max(lowerEnd(), upperEnd() / RISE);
-        final double halvings = Math.ceil(Math.log(Math.log(wide) / Math.log1p(precision)) / Math.log(2));
-        return rising + repeats * (int) Math.max(1, halvings);
+        final int rampUpProbes = isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + repeats : 0;
+        final double boundRatio =
+                isRampingUp() ? RAMP_UP_FACTOR : upperBound() / Math.max(lowerBound(), upperBound() / RAMP_UP_FACTOR);
+        final double bisections = Math.ceil(Math.log(Math.log(boundRatio) / Math.log1p(precision)) / Math.log(2));
+        return rampUpProbes + repeats * (int) Math.max(1, bisections);
     }
 
-    private boolean isRising() {
-        return tallies.values().stream().noneMatch(tally -> tally.isDead() && tally.total() >= repeats);
+    private boolean isRampingUp() {
+        return countsByRate.values().stream().noneMatch(counts -> counts.allFailed() && counts.total() >= repeats);
     }
 
-    private OptionalDouble nextOfRise() {
-        final Map.Entry<Double, Tally> top = tallies.lastEntry();
-        if (top.getValue().hasFailed() && top.getValue().total() < repeats) {
-            return OptionalDouble.of(top.getKey());
+    private OptionalDouble nextRampUpRate() {
+        final Map.Entry<Double, OutcomeCounts> highest = countsByRate.lastEntry();
+        if (highest.getValue().hasFailed() && highest.getValue().total() < repeats) {
+            return OptionalDouble.of(highest.getKey());
         }
-        final double higher = top.getKey() * RISE;
-        return higher <= limitPerSecond ? OptionalDouble.of(higher) : moreOfLowerEnd();
+        final double higher = highest.getKey() * RAMP_UP_FACTOR;
+        return higher <= maxRatePerSecond ? OptionalDouble.of(higher) : repeatLowerBound();
     }
 
-    private OptionalDouble nextOfNarrowing() {
-        if (isTrying()) {
-            return OptionalDouble.of(trying);
+    private OptionalDouble nextBisectionRate() {
+        if (needsRepeat()) {
+            return OptionalDouble.of(currentRate);
         }
-        final double low = lowerEnd();
+        final double low = lowerBound();
         if (low == 0) {
             return OptionalDouble.empty();
         }
-        final double doubted = lowestNotClean(low);
-        if (isFar(low, doubted)) {
-            return between(low, doubted);
+        final double lowestNotPassed = lowestNotAllPassed(low);
+        if (exceedsPrecision(low, lowestNotPassed)) {
+            return bisect(low, lowestNotPassed);
         }
-        final double high = upperEnd();
-        final double hoped = tallies.headMap(high).lastKey();
-        if (isFar(hoped, high)) {
-            return between(hoped, high);
+        final double high = upperBound();
+        final double highestNotFailed = countsByRate.headMap(high).lastKey();
+        if (exceedsPrecision(highestNotFailed, high)) {
+            return bisect(highestNotFailed, high);
         }
-        return moreOfLowerEnd();
+        return repeatLowerBound();
     }
 
-    /** Once two probes of a rate disagree it is neither end, and a third would not change that. */
-    private boolean isTrying() {
-        final Tally tally = tallies.get(trying);
-        return !Double.isNaN(trying) && (tally == null || (tally.total() < repeats && !tally.isDisputed()));
+    /**
+     * Returns whether the current rate needs more repeats. A rate with mixed outcomes cannot be a bound, so it needs
+     * none.
+     */
+    private boolean needsRepeat() {
+        final OutcomeCounts counts = countsByRate.get(currentRate);
+        return !Double.isNaN(currentRate) && (counts == null || (counts.total() < repeats && !counts.isMixed()));
     }
 
-    /** The lower end may have been seen once, in the rise. */
-    private OptionalDouble moreOfLowerEnd() {
-        final double low = lowerEnd();
+    /** Repeats the lower bound, which the ramp-up may have probed only once. */
+    private OptionalDouble repeatLowerBound() {
+        final double low = lowerBound();
         return low > 0 && total(low) < repeats ? OptionalDouble.of(low) : OptionalDouble.empty();
     }
 
-    private OptionalDouble between(final double low, final double high) {
-        trying = BigDecimal.valueOf(Math.sqrt(low * high)).round(DIGITS).doubleValue();
-        return OptionalDouble.of(trying);
+    private OptionalDouble bisect(final double low, final double high) {
+        currentRate =
+                BigDecimal.valueOf(Math.sqrt(low * high)).round(RATE_ROUNDING).doubleValue();
+        return OptionalDouble.of(currentRate);
     }
 
-    private double lowerEnd() {
-        double end = 0;
-        for (final Map.Entry<Double, Tally> entry : tallies.entrySet()) {
-            if (entry.getValue().isBarred()) {
+    private double lowerBound() {
+        double bound = 0;
+        for (final Map.Entry<Double, OutcomeCounts> entry : countsByRate.entrySet()) {
+            if (entry.getValue().isMostlyFailed()) {
                 break;
             }
-            end = entry.getValue().isClean() ? entry.getKey() : end;
+            bound = entry.getValue().allPassed() ? entry.getKey() : bound;
         }
-        return end;
+        return bound;
     }
 
-    /** Only once the rise is over: then the highest rate is dead. */
-    private double upperEnd() {
-        double end = Double.NaN;
-        for (final Map.Entry<Double, Tally> entry : tallies.descendingMap().entrySet()) {
-            if (!entry.getValue().isDead()) {
+    /** Returns the upper bound. Valid only after the ramp-up, when the highest rate has failed all its probes. */
+    private double upperBound() {
+        double bound = Double.NaN;
+        for (final Map.Entry<Double, OutcomeCounts> entry :
+                countsByRate.descendingMap().entrySet()) {
+            if (!entry.getValue().allFailed()) {
                 break;
             }
-            end = entry.getKey();
+            bound = entry.getKey();
         }
-        return end;
+        return bound;
     }
 
-    private double lowestNotClean(final double above) {
-        return tallies.tailMap(above, false).entrySet().stream()
-                .filter(entry -> !entry.getValue().isClean())
+    private double lowestNotAllPassed(final double above) {
+        return countsByRate.tailMap(above, false).entrySet().stream()
+                .filter(entry -> !entry.getValue().allPassed())
                 .mapToDouble(Map.Entry::getKey)
                 .findFirst()
                 .orElse(Double.NaN);
     }
 
     private int total(final double ratePerSecond) {
-        final Tally tally = tallies.get(ratePerSecond);
-        return tally == null ? 0 : tally.total();
+        final OutcomeCounts counts = countsByRate.get(ratePerSecond);
+        return counts == null ? 0 : counts.total();
     }
 
-    private boolean isFar(final double low, final double high) {
+    private boolean exceedsPrecision(final double low, final double high) {
         return high > low * (1 + precision);
     }
 
-    /** What the probes of one rate said. Used by one thread. */
-    private static final class Tally {
-        private int held; // all three by add
+    /** The outcome counts of one rate. Not thread-safe. */
+    private static final class OutcomeCounts {
+        private int passed;
         private int failed;
-        private int unclear;
+        private int inconclusive;
 
-        void add(final Outcome outcome) {
+        void add(final ProbeOutcome outcome) {
             switch (outcome) {
-                case HOLDS -> held++;
-                case FAILS -> failed++;
-                case UNCLEAR -> unclear++;
+                case PASS -> passed++;
+                case FAIL -> failed++;
+                case INCONCLUSIVE -> inconclusive++;
             }
         }
 
         int total() {
-            return held + failed + unclear;
+            return passed + failed + inconclusive;
         }
 
         boolean hasFailed() {
             return failed > 0;
         }
 
-        /** Nothing but successes. */
-        boolean isClean() {
-            return held == total();
+        boolean allPassed() {
+            return passed == total();
         }
 
-        /** Nothing but failures. */
-        boolean isDead() {
+        boolean allFailed() {
             return failed == total();
         }
 
-        /** Neither: its probes disagree, or could not tell. */
-        boolean isDisputed() {
-            return !isClean() && !isDead();
+        /** Returns whether the outcomes disagree or are inconclusive. */
+        boolean isMixed() {
+            return !allPassed() && !allFailed();
         }
 
-        /** It failed at least as often as it held: not a mere slip. */
-        boolean isBarred() {
-            return failed > 0 && failed >= held;
-        }
-    }
-
-    /**
-     * Where the highest sustainable rate lies, as far as a search has come.
-     *
-     * @param heldPerSecond the highest rate that held in all its probes; 0 if none did.
-     * @param failedPerSecond the lowest rate that failed in all its probes and above which none held; NaN if none did.
-     * @param state how far the search came.
-     */
-    record Bracket(double heldPerSecond, double failedPerSecond, State state) {
-        /** How far a search came. */
-        enum State {
-            /** The bracket is as narrow as was asked for. */
-            FOUND,
-            /** Independent probes of the same rate disagreed, or could not tell: the bracket is wider than was asked for. */
-            DISPUTED,
-            /** No rate held in all its probes. */
-            NONE_HELD,
-            /** The highest rate that can be offered held. */
-            NO_LIMIT,
-            /** The search was stopped. */
-            UNFINISHED
-        }
-    }
-
-    /** What one probe says of its rate. */
-    enum Outcome {
-        /** The rate was kept, and so was every limit. */
-        HOLDS,
-        /** The rate was not kept, or a limit was exceeded. */
-        FAILS,
-        /** Too little stands behind a percentile to say either. */
-        UNCLEAR;
-
-        /** Its name in a fork's notes. */
-        String label() {
-            return name().toLowerCase(Locale.ROOT);
+        /** Returns whether the rate failed at least as often as it passed, which rules out a transient failure. */
+        boolean isMostlyFailed() {
+            return failed > 0 && failed >= passed;
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Looks for the highest rate that a transport sustains: which rate to offer next, and whether one held. */
+/** The rate sweep, which searches for the max sustainable rate of a transport. */
 @NullMarked
 package io.fizeau.bench.coordinator.sweep;
 

@@ -1,17 +1,15 @@
 package io.fizeau.bench.fork.counters;
 
-import io.fizeau.bench.jmh.Figure;
 import io.fizeau.core.host.HostFiles;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
- * Counters at one moment, or why they cannot be read. Immutable.
+ * A snapshot of counters, or the reason why they are unavailable. Immutable.
  *
- * @param values name to count; empty if they cannot be read.
- * @param reason {@code unavailable: ...}, or empty if they can.
+ * @param values the counts by name; empty if unavailable.
+ * @param reason {@code unavailable: ...}, or empty if available.
  */
 public record CounterSet(Map<String, Long> values, String reason) {
     /** Makes the map unmodifiable. */
@@ -27,50 +25,26 @@ public record CounterSet(Map<String, Long> values, String reason) {
         return new CounterSet(Map.of(), HostFiles.isKnown(reason) ? HostFiles.UNAVAILABLE + reason : reason);
     }
 
-    /**
-     * Whether there are any.
-     *
-     * @return false if there is only a reason.
-     */
-    public boolean isKnown() {
+    /** Returns whether the counters could be read. */
+    public boolean isAvailable() {
         return reason.isEmpty();
     }
 
     /**
-     * What was counted since an earlier moment. A counter that was not there then is left out, and so is one that fell: its device
-     * or driver is another one.
-     *
-     * @param earlier the counters then.
-     * @return the differences, or the reason of whichever cannot be read.
+     * Returns the deltas since an earlier snapshot, or the unavailable snapshot if either is unavailable. Omits
+     * counters that are new or have decreased, because their device or driver was replaced.
      */
     public CounterSet since(final CounterSet earlier) {
-        if (!isKnown() || !earlier.isKnown()) {
-            return isKnown() ? earlier : this;
+        if (!isAvailable() || !earlier.isAvailable()) {
+            return isAvailable() ? earlier : this;
         }
-        final Map<String, Long> differences = new LinkedHashMap<>();
+        final Map<String, Long> deltas = new LinkedHashMap<>();
         values.forEach((name, value) -> {
             final Long before = earlier.values.get(name);
             if (before != null && value >= before) {
-                differences.put(name, value - before);
+                deltas.put(name, value - before);
             }
         });
-        return of(differences);
-    }
-
-    /**
-     * What a protocol did in one iteration. What is not known is NaN.
-     *
-     * @param rows all of it, as rows.
-     * @param retransmissions what was sent again, both ends together: TCP's segments, Aeron's frames.
-     * @param spurious of these, what was not needed, as far as the receiver has told (TCP's duplicate SACKs).
-     * @param wireBytes bytes that left over the network device, both ways together.
-     * @param mssBytes the longest segment of the client's connection, in bytes of payload.
-     */
-    public record ProtocolCounts(
-            List<Figure> rows, double retransmissions, double spurious, double wireBytes, double mssBytes) {
-        /** Copies the list. */
-        public ProtocolCounts {
-            rows = List.copyOf(rows);
-        }
+        return of(deltas);
     }
 }

@@ -1,10 +1,8 @@
 package io.fizeau.bench.fork.counters;
 
-import io.fizeau.bench.fork.counters.CounterSet.ProtocolCounts;
-import io.fizeau.bench.fork.counters.KernelTcp.NetworkDevices;
-import io.fizeau.bench.jmh.Figure;
+import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.transports.datagram.node.CountsDatagrams;
+import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,201 +13,197 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
- * What the protocol under a transport did between two moments, as rows: {@code tcp:RetransSegs} and the like and
- * {@code tcpinfo.client:rtt} and the like over the kernel's TCP, {@code aeron.client:naksSent} and the like over Aeron,
- * {@code datagrams.client:resent} and the like over our own protocols,
- * {@code wire:bytes} for any. What this platform lacks makes no row; {@link #notes()} says why. Used by one thread.
+ * Collects the protocol counters of a transport over an interval, as metrics: {@code tcp:*} and {@code tcpinfo.*} for
+ * kernel TCP, {@code aeron.*} for Aeron, {@code datagrams.*} for the built-in datagram protocols, and
+ * {@code wire:bytes} for all. Counters that the platform lacks are omitted; {@link #notes()} gives the reason. Not
+ * thread-safe.
  */
 public final class TransportCounters {
     private static final String LOOPBACK = "lo";
-    private static final CounterSet NOTHING = CounterSet.unavailable("this end counts nothing by itself");
+    private static final CounterSet NO_COUNTERS = CounterSet.unavailable("this protocol has no per-process counters");
 
     private final HostFiles files = HostFiles.ofThisHost();
-    private final Ends ends;
-    private CounterSet tcp = CounterSet.unavailable("nobody has begun");
+    private final CounterEndpoints endpoints;
+    private CounterSet tcp = CounterSet.unavailable("counting has not started");
     private CounterSet devices = tcp;
     private CounterSet client = tcp;
     private CounterSet server = tcp;
     private double clientRetransmissions;
     private double serverRetransmissions;
 
-    /**
-     * Whose protocol is watched.
-     *
-     * @param kind what lies under the transport.
-     * @param listening where the server listens, {@code host:port}.
-     * @param reached where the client has connected to, {@code host:port}; the same without a link.
-     * @param clientPid the client's process.
-     * @param serverPid the server's, or empty if it is not ours.
-     * @param hasLink whether both are in the network namespace of a link, in which nothing else is.
-     * @param serverDatagrams asks the server's process what its nodes counted of datagrams; nothing if it is not one of its own.
-     */
-    public record Ends(
-            WireProtocol kind,
-            String listening,
-            String reached,
-            long clientPid,
-            OptionalLong serverPid,
-            boolean hasLink,
-            Supplier<Map<String, Long>> serverDatagrams) {}
-
-    /**
-     * Creates a watch.
-     *
-     * @param ends whose protocol.
-     */
-    public TransportCounters(final Ends ends) {
-        this.ends = ends;
+    /** Creates a collector for the given endpoints. */
+    public TransportCounters(final CounterEndpoints endpoints) {
+        this.endpoints = endpoints;
     }
 
-    /** What lies under the transport. */
-    public WireProtocol kind() {
-        return ends.kind;
+    /** Returns the transport's wire protocol. */
+    public WireProtocol protocol() {
+        return endpoints.protocol();
     }
 
-    /** Notes where the counters are. Takes some milliseconds. */
+    /** Takes the initial snapshot. Blocks for a few milliseconds. */
     public void begin() {
-        if (ends.kind == WireProtocol.TCP) {
+        if (endpoints.protocol() == WireProtocol.TCP) {
             final SocketTable table = SocketTable.read();
             clientRetransmissions =
-                    client(table).map(TcpConnection::retransmissions).orElse(0.0);
+                    clientSocket(table).map(TcpInfo::retransmissions).orElse(0.0);
             serverRetransmissions =
-                    server(table).map(TcpConnection::retransmissions).orElse(0.0);
+                    serverSocket(table).map(TcpInfo::retransmissions).orElse(0.0);
         }
-        client = here();
-        server = there();
-        devices = NetworkDevices.sentBytes(files);
-        tcp = KernelTcp.read(files);
+        client = readClientCounters();
+        server = readServerCounters();
+        devices = NetworkDeviceCounters.sentBytes(files);
+        tcp = KernelTcpCounters.read(files);
     }
 
-    /** What was done since {@link #begin()}. Takes some milliseconds. */
+    /** Returns the deltas since {@link #begin()}. Blocks for a few milliseconds. */
     public ProtocolCounts end() {
-        final CounterSet tcpNow = KernelTcp.read(files).since(tcp);
-        final CounterSet sent = NetworkDevices.sentBytes(files).since(devices);
-        final List<Figure> rows = new ArrayList<>();
+        final CounterSet tcpDelta = KernelTcpCounters.read(files).since(tcp);
+        final CounterSet sent = NetworkDeviceCounters.sentBytes(files).since(devices);
+        final List<SecondaryMetric> metrics = new ArrayList<>();
         double retransmissions = Double.NaN;
         double spurious = Double.NaN;
         double mssBytes = Double.NaN;
-        if (ends.kind == WireProtocol.TCP) {
-            tcpNow.values().forEach((name, value) -> rows.add(Figure.count("tcp:" + name, (double) value)));
+        if (endpoints.protocol() == WireProtocol.TCP) {
+            tcpDelta.values()
+                    .forEach((name, value) -> metrics.add(SecondaryMetric.count("tcp:" + name, (double) value)));
             final SocketTable table = SocketTable.read();
-            client(table).ifPresent(connection -> add(rows, "tcpinfo.client:", connection, clientRetransmissions));
-            server(table).ifPresent(connection -> add(rows, "tcpinfo.server:", connection, serverRetransmissions));
-            retransmissions = tcpNow.values().getOrDefault("RetransSegs", -1L);
-            spurious = tcpNow.values().getOrDefault(KernelTcp.SPURIOUS, -1L);
-            mssBytes = client(table).map(connection -> connection.number("mss")).orElse(Double.NaN);
+            clientSocket(table)
+                    .ifPresent(connection -> add(metrics, "tcpinfo.client:", connection, clientRetransmissions));
+            serverSocket(table)
+                    .ifPresent(connection -> add(metrics, "tcpinfo.server:", connection, serverRetransmissions));
+            retransmissions = tcpDelta.values().getOrDefault("RetransSegs", -1L);
+            spurious = tcpDelta.values().getOrDefault(KernelTcpCounters.SPURIOUS, -1L);
+            mssBytes = clientSocket(table)
+                    .map(connection -> connection.number("mss"))
+                    .orElse(Double.NaN);
         } else {
-            final CounterSet here = here().since(client);
-            final CounterSet there = there().since(server);
-            final String label = ends.kind.name().toLowerCase(Locale.ROOT);
-            here.values().forEach((name, value) -> rows.add(Figure.count(label + ".client:" + name, (double) value)));
-            there.values().forEach((name, value) -> rows.add(Figure.count(label + ".server:" + name, (double) value)));
-            if (ends.kind == WireProtocol.AERON && here.isKnown()) {
-                retransmissions = sum(here, there, "retransmits");
-            } else if (ends.kind == WireProtocol.DATAGRAMS && here.isKnown() && there.isKnown()) {
-                retransmissions = sum(here, there, "resent");
-                spurious = sum(here, there, "spurious");
+            final CounterSet clientCounters = readClientCounters().since(client);
+            final CounterSet serverCounters = readServerCounters().since(server);
+            final String label = endpoints.protocol().name().toLowerCase(Locale.ROOT);
+            clientCounters
+                    .values()
+                    .forEach((name, value) ->
+                            metrics.add(SecondaryMetric.count(label + ".client:" + name, (double) value)));
+            serverCounters
+                    .values()
+                    .forEach((name, value) ->
+                            metrics.add(SecondaryMetric.count(label + ".server:" + name, (double) value)));
+            if (endpoints.protocol() == WireProtocol.AERON && clientCounters.isAvailable()) {
+                retransmissions = sum(clientCounters, serverCounters, "retransmits");
+            } else if (endpoints.protocol() == WireProtocol.DATAGRAMS
+                    && clientCounters.isAvailable()
+                    && serverCounters.isAvailable()) {
+                retransmissions = sum(clientCounters, serverCounters, "retransmitted");
+                spurious = sum(clientCounters, serverCounters, "spurious");
             }
         }
         final double wireBytes = wireBytes(sent);
-        rows.add(Figure.count("wire:bytes", wireBytes));
-        return new ProtocolCounts(rows, known(retransmissions), known(spurious), wireBytes, mssBytes);
+        metrics.add(SecondaryMetric.count("wire:bytes", wireBytes));
+        return new ProtocolCounts(
+                metrics, nanIfNegative(retransmissions), nanIfNegative(spurious), wireBytes, mssBytes);
     }
 
     /**
-     * What is known of the connection now, and why the rest is not. Takes some milliseconds.
-     *
-     * @return name to text.
+     * Returns fork notes that describe the connection, or give the reason why a value is unavailable. Blocks for a few
+     * milliseconds.
      */
     public Map<String, String> notes() {
         final Map<String, String> notes = new LinkedHashMap<>();
-        final CounterSet counted = KernelTcp.read(files);
-        switch (ends.kind) {
+        final CounterSet tcpCounters = KernelTcpCounters.read(files);
+        switch (endpoints.protocol()) {
             case TCP -> {
-                notes.put("protocolCounters", counted.isKnown() ? KernelTcp.SNMP : counted.reason());
+                notes.put(
+                        "protocolCounters", tcpCounters.isAvailable() ? KernelTcpCounters.SNMP : tcpCounters.reason());
                 final SocketTable table = SocketTable.read();
-                final Optional<TcpConnection> here = client(table);
-                final String otherwise = table.reason().isEmpty()
-                        ? HostFiles.UNAVAILABLE + "ss shows no connection to " + ends.reached
+                final Optional<TcpInfo> clientSocket = clientSocket(table);
+                final String fallback = table.reason().isEmpty()
+                        ? HostFiles.UNAVAILABLE + "ss shows no connection to " + endpoints.connectAddress()
                         : table.reason();
-                notes.put("tcpCongestion", here.map(TcpConnection::congestion).orElse(otherwise));
+                notes.put("tcpCongestion", clientSocket.map(TcpInfo::congestion).orElse(fallback));
                 notes.put(
                         "tcpCongestionServer",
-                        server(table).map(TcpConnection::congestion).orElse(otherwise));
+                        serverSocket(table).map(TcpInfo::congestion).orElse(fallback));
                 notes.put(
                         "tcpMss",
-                        here.map(c -> c.fields().getOrDefault("mss", "")).orElse(otherwise));
+                        clientSocket
+                                .map(c -> c.fields().getOrDefault("mss", ""))
+                                .orElse(fallback));
                 notes.put(
                         "tcpRto",
-                        here.map(c -> c.fields().getOrDefault("rto", "")).orElse(otherwise));
+                        clientSocket
+                                .map(c -> c.fields().getOrDefault("rto", ""))
+                                .orElse(fallback));
             }
             case AERON, DATAGRAMS -> {
-                final String what = ends.kind == WireProtocol.AERON ? "driver" : "nodes";
-                notes.put("protocolCounters", reason(here(), "the client's " + what));
-                notes.put("protocolCountersServer", reason(there(), "the server's " + what));
+                final String source = endpoints.protocol() == WireProtocol.AERON ? "driver" : "nodes";
+                notes.put("protocolCounters", reason(readClientCounters(), "the client's " + source));
+                notes.put("protocolCountersServer", reason(readServerCounters(), "the server's " + source));
             }
             case OTHER ->
                 notes.put(
                         "protocolCounters",
-                        HostFiles.UNAVAILABLE + "nothing here can ask what lies under this transport");
+                        HostFiles.UNAVAILABLE + "no counters are supported for this transport's protocol");
         }
         return notes;
     }
 
-    private static double sum(final CounterSet here, final CounterSet there, final String name) {
-        return here.values().getOrDefault(name, 0L) + there.values().getOrDefault(name, 0L);
+    private static double sum(final CounterSet clientCounters, final CounterSet serverCounters, final String name) {
+        return clientCounters.values().getOrDefault(name, 0L)
+                + serverCounters.values().getOrDefault(name, 0L);
     }
 
-    /** What the client's end counts by itself; the kernel's TCP is asked by other means. */
-    private CounterSet here() {
-        return switch (ends.kind) {
-            case AERON -> AeronDriver.read(ends.clientPid);
-            case DATAGRAMS -> known(CountsDatagrams.ofThisProcess(), "this process has no node with datagrams");
-            case TCP, OTHER -> NOTHING;
+    /** Reads the client's per-process counters. Kernel TCP counters are read separately. */
+    private CounterSet readClientCounters() {
+        return switch (endpoints.protocol()) {
+            case AERON -> AeronDriverCounters.read(endpoints.clientPid());
+            case DATAGRAMS -> ofNonEmpty(DatagramCounterSource.processTotals(), "this process has no datagram node");
+            case TCP, OTHER -> NO_COUNTERS;
         };
     }
 
-    private CounterSet there() {
-        return switch (ends.kind) {
+    private CounterSet readServerCounters() {
+        return switch (endpoints.protocol()) {
             case AERON ->
-                ends.serverPid.isPresent()
-                        ? AeronDriver.read(ends.serverPid.getAsLong())
-                        : CounterSet.unavailable("the server was started elsewhere");
+                endpoints.serverPid().isPresent()
+                        ? AeronDriverCounters.read(endpoints.serverPid().getAsLong())
+                        : CounterSet.unavailable("the server is external");
             case DATAGRAMS ->
-                known(ends.serverDatagrams.get(), "the server has no process of its own here that can be asked");
-            case TCP, OTHER -> NOTHING;
+                ofNonEmpty(endpoints.serverDatagrams().get(), "the server does not run in a local child process");
+            case TCP, OTHER -> NO_COUNTERS;
         };
     }
 
-    private static CounterSet known(final Map<String, Long> counters, final String otherwise) {
-        return counters.isEmpty() ? CounterSet.unavailable(otherwise) : CounterSet.of(counters);
+    private static CounterSet ofNonEmpty(final Map<String, Long> counters, final String fallback) {
+        return counters.isEmpty() ? CounterSet.unavailable(fallback) : CounterSet.of(counters);
     }
 
-    private static String reason(final CounterSet counters, final String otherwise) {
-        return counters.isKnown() ? otherwise : counters.reason();
+    private static String reason(final CounterSet counters, final String fallback) {
+        return counters.isAvailable() ? fallback : counters.reason();
     }
 
-    private static double known(final double value) {
+    private static double nanIfNegative(final double value) {
         return value < 0 ? Double.NaN : value;
     }
 
     /**
-     * Of a link its device: beside it nothing goes over a device of its namespace, and what the harness says to its children goes
-     * through pipes. Where packets go over the loopback, by which they are sent twice where a proxy is between, that one.
+     * Returns the bytes transmitted on the loopback device or the link's device, or NaN. The link's namespace carries
+     * no other traffic, because the harness controls its children through pipes. A proxy would double the loopback
+     * count, so that case is NaN.
      */
     private double wireBytes(final CounterSet sent) {
-        if (!sent.isKnown()) {
+        if (!sent.isAvailable()) {
             return Double.NaN;
         }
-        if (ends.reached.startsWith("127.")) {
-            return ends.reached.equals(ends.listening) ? sent.values().getOrDefault(LOOPBACK, 0L) : Double.NaN;
+        if (endpoints.connectAddress().startsWith("127.")) {
+            return endpoints.connectAddress().equals(endpoints.listenAddress())
+                    ? sent.values().getOrDefault(LOOPBACK, 0L)
+                    : Double.NaN;
         }
-        if (!ends.hasLink) {
+        if (!endpoints.hasLink()) {
             return Double.NaN;
         }
         return sent.values().entrySet().stream()
@@ -219,19 +213,21 @@ public final class TransportCounters {
     }
 
     private static void add(
-            final List<Figure> rows, final String prefix, final TcpConnection connection, final double before) {
-        rows.add(Figure.mean(prefix + "rtt", connection.number("rtt"), "ms"));
-        rows.add(Figure.mean(prefix + "rto", connection.number("rto"), "ms"));
-        rows.add(Figure.mean(prefix + "cwnd", connection.number("cwnd"), "segments"));
-        rows.add(Figure.count(prefix + "retrans", Math.max(0, connection.retransmissions() - before)));
+            final List<SecondaryMetric> metrics, final String prefix, final TcpInfo connection, final double before) {
+        metrics.add(SecondaryMetric.mean(prefix + "rtt", connection.number("rtt"), "ms"));
+        metrics.add(SecondaryMetric.mean(prefix + "rto", connection.number("rto"), "ms"));
+        metrics.add(SecondaryMetric.mean(prefix + "cwnd", connection.number("cwnd"), "segments"));
+        metrics.add(SecondaryMetric.count(prefix + "retrans", Math.max(0, connection.retransmissions() - before)));
     }
 
-    private Optional<TcpConnection> client(final SocketTable table) {
-        return TcpConnection.to(table.connections(), host(ends.reached), port(ends.reached));
+    private Optional<TcpInfo> clientSocket(final SocketTable table) {
+        return TcpInfo.findByRemote(
+                table.connections(), host(endpoints.connectAddress()), port(endpoints.connectAddress()));
     }
 
-    private Optional<TcpConnection> server(final SocketTable table) {
-        return TcpConnection.from(table.connections(), host(ends.listening), port(ends.listening));
+    private Optional<TcpInfo> serverSocket(final SocketTable table) {
+        return TcpInfo.findByLocal(
+                table.connections(), host(endpoints.listenAddress()), port(endpoints.listenAddress()));
     }
 
     private static String host(final String address) {
@@ -246,12 +242,12 @@ public final class TransportCounters {
     }
 
     /**
-     * The TCP connections of this network namespace, from one call of {@code ss}.
+     * The TCP connections of this network namespace, from one invocation of {@code ss}.
      *
-     * @param connections those there are.
-     * @param reason {@code unavailable: ...}, or empty if ss has answered.
+     * @param connections the connections.
+     * @param reason {@code unavailable: ...}, or empty if ss succeeded.
      */
-    private record SocketTable(List<TcpConnection> connections, String reason) {
+    private record SocketTable(List<TcpInfo> connections, String reason) {
         private static final long TIMEOUT_S = 3;
         private static final List<String> COMMAND = List.of("ss", "-tinH");
 
@@ -259,7 +255,7 @@ public final class TransportCounters {
             connections = List.copyOf(connections);
         }
 
-        /** Takes some milliseconds, and so is nothing for a time that is measured. */
+        /** Runs ss. Blocks for a few milliseconds, so it must not be called during a measurement. */
         static SocketTable read() {
             try {
                 final Path output = Files.createTempFile("fizeau-ss", ".txt");
@@ -269,7 +265,7 @@ public final class TransportCounters {
                     Files.deleteIfExists(output);
                 }
             } catch (final IOException e) {
-                return unavailable("ss (of iproute2) does not run here: " + e.getMessage());
+                return unavailable("cannot run ss (iproute2): " + e.getMessage());
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return unavailable("interrupted while ss ran");
@@ -286,7 +282,7 @@ public final class TransportCounters {
                 return unavailable("ss took longer than " + TIMEOUT_S + " s");
             }
             return process.exitValue() == 0
-                    ? new SocketTable(TcpConnection.parse(Files.readString(output, StandardCharsets.UTF_8)), "")
+                    ? new SocketTable(TcpInfo.parse(Files.readString(output, StandardCharsets.UTF_8)), "")
                     : unavailable("ss ended with exit status " + process.exitValue());
         }
 

@@ -3,7 +3,7 @@ package io.fizeau.bench.fork.counters;
 import io.fizeau.core.transport.Transport;
 import io.fizeau.transports.datagram.node.DatagramTransport;
 
-/** What lies under a transport. */
+/** The wire protocol underlying a transport. */
 public enum WireProtocol {
     /** The kernel's TCP. */
     TCP,
@@ -11,17 +11,18 @@ public enum WireProtocol {
     AERON,
     /** The datagram layer of this project. */
     DATAGRAMS,
-    /** Something that nobody here can ask. */
+    /** A protocol without supported counters. */
     OTHER;
 
-    /** The value of {@code congestion} and {@code rtoMin} that pins nothing: as the host has it, and for what is not TCP. */
+    /**
+     * The value of {@code congestion} and {@code rtoMin} that selects the host default; also used for non-TCP
+     * transports.
+     */
     public static final String HOST = "host";
 
     /**
-     * What lies under a transport: its class says that of our own, its name, without options, that of others; names of the kernel's
-     * TCP start with {@code tcp}.
-     *
-     * @return the kind.
+     * Returns a transport's wire protocol. Built-in datagram transports are recognised by class, others by the name
+     * prefix {@code tcp} or {@code aeron}.
      */
     public static WireProtocol of(final Transport transport) {
         if (transport instanceof DatagramTransport) {

@@ -1,4 +1,4 @@
-/** What the protocols under the transports did: the kernel's TCP, Aeron's drivers, the network device. Reads, and changes nothing. */
+/** Read-only access to protocol counters: kernel TCP, Aeron media drivers and network devices. */
 @NullMarked
 package io.fizeau.bench.fork.counters;
 

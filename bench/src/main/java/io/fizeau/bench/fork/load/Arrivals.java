@@ -5,53 +5,40 @@ import io.fizeau.core.random.SplitMix64;
 import java.util.Locale;
 
 /**
- * How messages fall due: the process and its mean rate. Immutable.
+ * An arrival process and its mean rate, which determine the intended send times. Immutable.
  *
- * <table>
- * <caption>Text forms</caption>
- * <tr><td>{@code constant}</td><td>at intervals that are equal to a thousandth</td></tr>
- * <tr><td>{@code poisson}</td><td>at exponentially distributed intervals, from a seed</td></tr>
- * <tr><td>{@code burst:N}</td><td>N at once, and then none until the mean rate is kept</td></tr>
- * </table>
+ * <ul> <li>{@code constant}: fixed intervals, dithered by 0.1%.
+ *   <li>{@code poisson}: exponentially distributed intervals from a seed.
+ *   <li>{@code burst:N}: N messages at once, followed by a gap that preserves the mean rate. </ul>
  *
- * @param pattern the pattern.
- * @param burst for {@link Pattern#BURST}, how many fall due at once; 1 for the others.
- * @param ratePerSecond messages a second in the mean, over 0 and at most {@link #MAX_RATE_PER_SECOND}.
- * @param seed what random intervals follow from.
+ * @param pattern the arrival pattern.
+ * @param burst the messages per burst for {@link ArrivalPattern#BURST}; otherwise 1.
+ * @param ratePerSecond the mean rate, from {@link #MIN_RATE_PER_SECOND} to {@link #MAX_RATE_PER_SECOND}.
+ * @param seed the seed for random intervals.
  */
-public record Arrivals(Pattern pattern, int burst, double ratePerSecond, long seed) {
-    /** Beyond it the interval is shorter than a clock in nanoseconds can tell. */
+public record Arrivals(ArrivalPattern pattern, int burst, double ratePerSecond, long seed) {
+    /** The max rate: an interval of 1 ns, the clock's resolution. */
     public static final double MAX_RATE_PER_SECOND = 1e9;
 
-    /** Below it a phase of any length that a person would wait for has no message. */
+    /** The min rate. At a lower one, a phase of any practical length has no message. */
     public static final double MIN_RATE_PER_SECOND = 1e-3;
 
-    /** The most messages in one burst. */
+    /** The max number of messages per burst. */
     public static final int MAX_BURST = 1_000_000;
 
-    /** An exponential interval is longer than so many times its mean once in 500 million. */
-    private static final int LONGEST_EXPONENTIAL = 20;
+    /** An exponential interval exceeds this multiple of its mean once in 500 million. */
+    private static final int MAX_EXPONENTIAL_FACTOR = 20;
 
     private static final double NS_PER_SECOND = 1e9;
 
     private static final String BURST_PREFIX = "burst:";
-    private static final String KNOWN = "constant, poisson, burst:N (N messages at once)";
+    private static final String KNOWN_PATTERNS = "constant, poisson, burst:N (N messages at once)";
 
-    /** What kind of pattern. */
-    public enum Pattern {
-        /** Equal intervals. */
-        CONSTANT,
-        /** Exponential intervals. */
-        POISSON,
-        /** Several at once. */
-        BURST
-    }
-
-    /** Checks the limits. */
+    /** Validates the arguments. */
     public Arrivals {
         if (!(ratePerSecond >= MIN_RATE_PER_SECOND) || ratePerSecond > MAX_RATE_PER_SECOND) {
             throw TransportException.badRequest("rate=" + text(ratePerSecond)
-                    + " must be from one message in 1000 s (0.001) to 1000000000 messages a second (an"
+                    + " must be from 0.001 to 1000000000 messages per second (an"
                     + " interval of 1 ns)");
         }
         if (burst < 1 || burst > MAX_BURST) {
@@ -60,35 +47,33 @@ public record Arrivals(Pattern pattern, int burst, double ratePerSecond, long se
     }
 
     /**
-     * Reads the text forms.
+     * Parses an arrival process.
      *
-     * @param arrivals one of the text forms above.
-     * @param ratePerSecond messages a second.
-     * @param seed what random intervals follow from.
-     * @throws TransportException if the process is unknown; the message lists the known ones.
+     * @param arrivals {@code constant}, {@code poisson} or {@code burst:N}.
+     * @param seed the seed for random intervals.
+     * @throws TransportException if the process is unknown or a value is out of range.
      */
     public static Arrivals parse(final String arrivals, final double ratePerSecond, final long seed) {
         if (arrivals.startsWith(BURST_PREFIX)) {
             try {
                 final int burst = Integer.parseInt(arrivals.substring(BURST_PREFIX.length()));
-                return new Arrivals(Pattern.BURST, burst, ratePerSecond, seed);
+                return new Arrivals(ArrivalPattern.BURST, burst, ratePerSecond, seed);
             } catch (final NumberFormatException e) {
                 throw unknown(arrivals);
             }
         }
         return switch (arrivals) {
-            case "constant" -> new Arrivals(Pattern.CONSTANT, 1, ratePerSecond, seed);
-            case "poisson" -> new Arrivals(Pattern.POISSON, 1, ratePerSecond, seed);
+            case "constant" -> new Arrivals(ArrivalPattern.CONSTANT, 1, ratePerSecond, seed);
+            case "poisson" -> new Arrivals(ArrivalPattern.POISSON, 1, ratePerSecond, seed);
             default -> throw unknown(arrivals);
         };
     }
 
     /**
-     * Reads a rate.
+     * Parses a rate in messages per second, without a range check.
      *
-     * @param text a number, or one with {@code k} or {@code M} behind it: {@code 10k} is 10 000.
-     * @return messages a second, not checked against the limits.
-     * @throws TransportException if it is no such number.
+     * @param text a number with an optional suffix {@code k} or {@code M}, such as {@code 10k}.
+     * @throws TransportException if the text is malformed.
      */
     public static double parseRate(final String text) {
         final String lower = text.strip().toLowerCase(Locale.ROOT);
@@ -98,26 +83,22 @@ public record Arrivals(Pattern pattern, int burst, double ratePerSecond, long se
             return Double.parseDouble(digits) * factor;
         } catch (final NumberFormatException e) {
             throw TransportException.badRequest(
-                    "rate=" + text + " is no number of messages a second: write 10000, 10k or 1M", e);
+                    "rate=" + text + " is not a rate in messages per second: use 10000, 10k or 1M", e);
         }
     }
 
-    /**
-     * For how long no message may fall due without anything being wrong.
-     *
-     * @return nanoseconds; of a Poisson process a time that it exceeds once in 500 million intervals.
-     */
-    public long longestIntervalNs() {
+    /** Returns the max send interval. For a Poisson process, one in 500 million intervals is longer. */
+    public long maxIntervalNs() {
         final double meanIntervals = switch (pattern) {
-            case POISSON -> LONGEST_EXPONENTIAL;
+            case POISSON -> MAX_EXPONENTIAL_FACTOR;
             case BURST -> burst;
-            case CONSTANT -> 1 + 1.0 / ConstantSchedule.SWING;
+            case CONSTANT -> 1 + 1.0 / ConstantSchedule.DITHER_STEPS;
         };
         return (long) Math.ceil(meanIntervals * NS_PER_SECOND / ratePerSecond);
     }
 
-    /** A schedule of these arrivals. */
-    public Schedule newSchedule() {
+    /** Creates a send schedule for this process. */
+    public SendSchedule newSchedule() {
         return switch (pattern) {
             case CONSTANT -> new ConstantSchedule(1, ratePerSecond);
             case BURST -> new ConstantSchedule(burst, ratePerSecond);
@@ -126,18 +107,19 @@ public record Arrivals(Pattern pattern, int burst, double ratePerSecond, long se
     }
 
     private static TransportException unknown(final String arrivals) {
-        return TransportException.badRequest("arrivals=" + arrivals + " is unknown: the known ones are " + KNOWN);
+        return TransportException.badRequest(
+                "arrivals=" + arrivals + " is unknown: the known ones are " + KNOWN_PATTERNS);
     }
 
     private static String text(final double rate) {
         return rate == Math.rint(rate) && Math.abs(rate) < 1e15 ? Long.toString((long) rate) : Double.toString(rate);
     }
 
-    /** A Poisson process: intervals are exponentially distributed, drawn from a seed. */
-    private static final class PoissonSchedule implements Schedule {
+    /** A Poisson process: exponentially distributed intervals from a seed. */
+    private static final class PoissonSchedule implements SendSchedule {
         private final double meanIntervalNs;
         private final long seed;
-        private long stream;
+        private long phaseSeed;
         private long count;
         private double offsetNs;
 
@@ -149,35 +131,35 @@ public record Arrivals(Pattern pattern, int burst, double ratePerSecond, long se
 
         @Override
         public void restart(final int phase) {
-            stream = SplitMix64.mix(SplitMix64.mix(seed) ^ phase);
+            phaseSeed = SplitMix64.mix(SplitMix64.mix(seed) ^ phase);
             count = 0;
             offsetNs = 0;
         }
 
         @Override
         public long nextOffsetNs() {
-            offsetNs += SplitMix64.exponential(SplitMix64.mix(stream ^ count++), meanIntervalNs);
+            offsetNs += SplitMix64.exponential(SplitMix64.mix(phaseSeed ^ count++), meanIntervalNs);
             return (long) offsetNs;
         }
     }
 
     /**
-     * Equal intervals, with one message or several at each. Each offset is computed from the start, so that no rounding adds up: for
-     * 2<sup>53</sup> ns, over a hundred days, it is within a nanosecond of the true one.
+     * Equal intervals, with one message or a burst per interval. Offsets are computed from the start, so rounding
+     * errors do not accumulate: they stay within 1 ns for 2<sup>53</sup> ns, over 100 days.
      *
-     * <p>Intervals of single messages are a thousandth longer than the mean for a thousand steps, and then a thousandth shorter. So the schedule
-     * does not keep step with the timer interrupts of the host, which would otherwise meet the same part of each interval.
+     * <p>Intervals of single messages are dithered: 0.1% longer for 1000 steps, then 0.1% shorter. This prevents phase
+     * locking with the host's timer interrupts.
      *
-     * <p>The first message falls due after the mean time between two messages, not at 0. So n messages take n intervals, and their number
-     * over the time until the last one is the rate; from 0 on they would take n - 1.
+     * <p>The first message is scheduled after one mean interval, not at 0. Thus n messages take n intervals, and their
+     * count divided by the elapsed time equals the rate.
      */
-    private static final class ConstantSchedule implements Schedule {
-        private static final int SWING = 1_000;
+    private static final class ConstantSchedule implements SendSchedule {
+        private static final int DITHER_STEPS = 1_000;
 
         private final int burst;
         private final double meanIntervalNs;
         private long step;
-        private int leftInBurst;
+        private int remainingInBurst;
 
         ConstantSchedule(final int burst, final double ratePerSecond) {
             this.burst = burst;
@@ -188,43 +170,19 @@ public record Arrivals(Pattern pattern, int burst, double ratePerSecond, long se
         @Override
         public void restart(final int phase) {
             step = 0;
-            leftInBurst = burst;
+            remainingInBurst = burst;
         }
 
         @Override
         public long nextOffsetNs() {
-            if (leftInBurst == 0) {
+            if (remainingInBurst == 0) {
                 step++;
-                leftInBurst = burst;
+                remainingInBurst = burst;
             }
-            leftInBurst--;
-            final long swung = burst == 1 ? step % (2 * SWING) : 0;
-            final double shift = (double) Math.min(swung, 2 * SWING - swung) / SWING;
+            remainingInBurst--;
+            final long ditherStep = burst == 1 ? step % (2 * DITHER_STEPS) : 0;
+            final double shift = (double) Math.min(ditherStep, 2 * DITHER_STEPS - ditherStep) / DITHER_STEPS;
             return (long) ((step * burst + 1 + shift) * meanIntervalNs);
         }
-    }
-
-    /**
-     * When messages fall due, counted from the start. It never asks a clock and never whether the last message came back: so it is
-     * never moved to what a clock said after a wait, and a message that leaves late is counted from when it was due.
-     *
-     * <p>Used by one thread.
-     *
-     * @implSpec The offsets never fall, and are the same each time after {@link #restart(int)} with the same phase.
-     */
-    public interface Schedule {
-        /**
-         * Starts anew.
-         *
-         * @param phase a number that tells phases apart: a random schedule draws others in another phase.
-         */
-        void restart(int phase);
-
-        /**
-         * When the next message falls due.
-         *
-         * @return nanoseconds since the start of the schedule, at least those of the message before it.
-         */
-        long nextOffsetNs();
     }
 }

@@ -1,21 +1,18 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.stall.LatencyBounds;
 import io.fizeau.bench.common.stall.MessageLog;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallWindow;
-import io.fizeau.bench.fork.load.ControlChannel.Delivering;
-import io.fizeau.bench.fork.load.ControlChannel.Progress;
-import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
 import io.fizeau.bench.protocol.EchoHandler;
-import io.fizeau.bench.protocol.EchoHandler.Role;
-import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
@@ -25,129 +22,118 @@ import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
- * One message in flight: it is sent, the far end sends it back, and only then does the next one leave. It tells how fast a round
- * trip is when nobody waits, and hides every stall.
+ * A closed-loop load generator with one message in flight. It measures the unloaded round-trip time and is subject to
+ * coordinated omission.
  *
- * <p>An answer counts only if its run, phase, sequence and length are those of the message in flight: what belongs to an earlier
- * one is never taken for it. Used by one thread, which is the thread that may poll the node.
+ * <p>A response counts only if its run, phase, sequence and length match the message in flight. Confined to the thread
+ * that polls the node.
  */
 public final class ClosedLoop implements AutoCloseable {
-    private static final VarHandle ANSWERED = ConstantBootstraps.fieldVarHandle(
-            MethodHandles.lookup(), "answered", VarHandle.class, ClosedLoop.class, long.class);
-
-    /** What messages carry behind their header, instead of random bytes. */
-    public interface Payload {
-        /** Writes it into the message that is about to be sent. By the loop's thread. */
-        void write(MutableDirectBuffer message, int offset);
-
-        /** Reads it from the echo, which is valid during the call. By the thread that delivers. */
-        void read(DirectBuffer answer, int offset);
-    }
+    private static final VarHandle LAST_RESPONSE_SEQUENCE = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "lastResponseSequence", VarHandle.class, ClosedLoop.class, long.class);
 
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final MessageContent sentContent = new MessageContent();
-    private final ControlChannel link;
+    private final ControlChannel controlChannel;
     private final Connection connection;
     private final int messageBytes;
-    private final int run;
+    private final int runId;
 
-    private final LatencyRecorder service = LatencyRecorder.withEpisodes();
+    private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
     private final LatencyRecorder discarded = LatencyRecorder.withEpisodes();
-    private LatencyRecorder recorder = service; // by leadIn
+    private LatencyRecorder recorder = serviceTimes; // written by leadIn
     private final MessageLog slowMessages = new MessageLog();
     private final StallDetector stalls;
-    private int phases;
+    private int phaseCount;
     private long nextSequence;
-    private long refused;
+    private long backPressureCount;
     private long emptyPolls;
 
     // Written by the loop's thread between phases, read by the delivering thread.
     private volatile int phase;
     private volatile boolean isContentChecked;
-    private volatile @Nullable Payload payload;
+    private volatile @Nullable PayloadCodec payload;
 
-    // Written by the delivering thread: the last sequence whose answer came, and what else came.
-    private long answered = -1;
-    private final AtomicLong stale = new AtomicLong();
-    private final AtomicLong wrong = new AtomicLong();
+    // Written by the delivering thread.
+    private long lastResponseSequence = -1;
+    private final AtomicLong staleCount = new AtomicLong();
+    private final AtomicLong corruptCount = new AtomicLong();
 
     /**
-     * Connects to a {@link EchoHandler}.
+     * Connects to an {@link EchoHandler}. The calling thread must be allowed to poll the node.
      *
-     * @param end where it starts from; the calling thread may poll its node.
-     * @throws TransportException if there is no connection in time.
+     * @throws TransportException if the connection times out.
      */
-    public ClosedLoop(final ClientEnd end) {
-        this.messageBytes = end.settings().messageBytes();
+    public ClosedLoop(final ClientContext context) {
+        this.messageBytes = context.settings().messageBytes();
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
-        this.run = end.run();
-        this.stalls = end.stalls();
+        this.runId = context.runId();
+        this.stalls = context.stalls();
         slowMessages.reserve(stalls.isEnabled() ? MessageLog.MAX_MESSAGES / 2 : 0);
-        final Answers answers = new Answers(end);
-        answers.connect(Delivering.LOOP);
-        this.link = answers.link();
-        this.connection = link.connection();
+        final EchoResponseHandler responseHandler = new EchoResponseHandler(context);
+        responseHandler.connect(DeliveryThread.LOOP);
+        this.controlChannel = responseHandler.controlChannel();
+        this.connection = controlChannel.connection();
     }
 
     /**
-     * Starts a phase: the sequence starts at 0 again, and answers to earlier phases are stale from now on.
+     * Starts a phase: resets the sequence to 0, and treats responses from earlier phases as stale.
      *
-     * @param check how closely both ends look at each message.
-     * @throws TransportException if the far end does not answer.
+     * @param check how client and server validate each message.
+     * @throws TransportException if the server does not respond.
      */
-    public void begin(final Check check) {
-        phase = ++phases;
-        isContentChecked = check == Check.CONTENT;
+    public void begin(final MessageCheck check) {
+        phase = ++phaseCount;
+        isContentChecked = check == MessageCheck.CONTENT;
         nextSequence = 0;
-        refused = 0;
+        backPressureCount = 0;
         emptyPolls = 0;
-        stale.set(0);
-        ANSWERED.setRelease(this, -1L);
-        service.reset();
+        staleCount.set(0);
+        LAST_RESPONSE_SEQUENCE.setRelease(this, -1L);
+        serviceTimes.reset();
         slowMessages.clear();
-        link.begin(Role.ECHO, check, run, phase, 0);
+        controlChannel.begin(ServerRole.ECHO, check, runId, phase, 0);
     }
 
-    /** Has the messages from now on carry something; null for random bytes. To be called when none is under way. */
-    public void carry(final @Nullable Payload carried) {
-        payload = carried;
+    /** Sets the payload of subsequent messages; null for random bytes. No message may be in flight. */
+    public void setPayload(final @Nullable PayloadCodec codec) {
+        payload = codec;
     }
 
     /**
-     * Sends one message and waits for its answer.
+     * Sends one message and waits for its response.
      *
-     * @return its sequence, so that a benchmark has something to consume.
-     * @throws TransportException if no answer comes in time, the connection closes, or a wrong message comes.
+     * @return the sequence number, for the benchmark to consume.
+     * @throws TransportException on a timeout, a closed connection or a corrupt response.
      */
     public long roundTrip() {
         final long sequence = nextSequence++;
-        BenchmarkFrame.writeHeader(message, 0, run, phase, sequence, 0, messageBytes);
-        final Payload carried = payload;
-        if (carried != null) {
-            carried.write(message, BenchmarkFrame.HEADER_BYTES);
+        BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
+        final PayloadCodec codec = payload;
+        if (codec != null) {
+            codec.write(message, BenchmarkFrame.HEADER_BYTES);
         }
         send(sequence);
-        if (carried == null) {
+        if (codec == null) {
             randomMessage.refresh();
         }
-        await(sequence);
+        awaitResponse(sequence);
         return sequence;
     }
 
     /**
-     * As {@link #roundTrip()}, and records how long it took: each one, where JMH keeps at most 20 samples a millisecond. Costs two
-     * readings of the clock.
+     * Performs a {@link #roundTrip()} and records its latency, at the cost of two clock reads. Records every round
+     * trip, whereas JMH samples at most 20 per millisecond.
      *
-     * @return the message's sequence.
-     * @throws TransportException as there.
+     * @return the sequence number.
+     * @throws TransportException on a timeout, a closed connection or a corrupt response.
      */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long recordedRoundTrip() {
@@ -169,34 +155,32 @@ public final class ClosedLoop implements AutoCloseable {
         do {
             recordedRoundTrip();
         } while (System.nanoTime() - untilNs < 0);
-        recorder = service;
+        recorder = serviceTimes;
         slowMessages.truncate(logged);
     }
 
     /** Makes one unrecorded round trip, which pauses or resumes the server's cost counters. */
     public void ping(final boolean pauses) {
-        link.ping(pauses);
+        controlChannel.ping(pauses);
     }
 
     /** Returns the median of the round trips recorded since the previous call, in nanoseconds; NaN if there are none. */
     public double recentMedianNs() {
-        return service.recentMedianNs();
+        return serviceTimes.recentMedianNs();
     }
 
     /**
-     * The times of the recorded round trips since the last call, from the send of a message to its answer. Nothing was under way
-     * beside it, so this is a service time: it hides every stall that a message on a schedule would have waited for.
-     *
-     * @return a copy.
+     * Returns a copy of the round-trip times recorded since the previous call. These are service times: they omit the
+     * queueing delay that a stall causes in an open loop.
      */
-    public LatencyDistribution takeService() {
-        return service.take();
+    public LatencyDistribution takeServiceTimes() {
+        return serviceTimes.drain();
     }
 
     /**
      * Returns bounds on the last phase's latency without stalls, or empty if it has no or too many recorded round trips.
      *
-     * @param raw the result of {@link #takeService()}.
+     * @param raw the result of {@link #takeServiceTimes()}.
      */
     public Optional<LatencyBounds> correct(final LatencyDistribution raw, final StallWindow window) {
         return raw.count() > 0 && slowMessages.isComplete()
@@ -205,47 +189,45 @@ public final class ClosedLoop implements AutoCloseable {
     }
 
     /**
-     * Of the polls of this phase, the share that found something. For a thread that spins this says more than its processor time,
-     * which is only the time between messages.
-     *
-     * @return from 0 to 1; NaN where a poll sleeps, or another thread polls.
+     * Returns the fraction of this phase's polls that did work, or NaN if polls block or another thread polls. For a
+     * spinning thread, this is more informative than CPU time.
      */
-    public double usefulPollShare() {
-        return link.isBlocking || connection.driving() == Driving.OWN || nextSequence == 0
+    public double usefulPollFraction() {
+        return controlChannel.isBlocking || connection.threadingMode() == ThreadingMode.INTERNAL || nextSequence == 0
                 ? Double.NaN
                 : (double) nextSequence / (nextSequence + emptyPolls);
     }
 
     /**
-     * A phase in which every byte of every message is checked at both ends.
+     * Runs a phase in which client and server verify the full payload.
      *
-     * @param messages how many round trips to make.
-     * @throws TransportException if a message was changed on its way, or does not come in time.
+     * @param messages the number of round trips.
+     * @throws TransportException on a corrupt message or a timeout.
      */
     public void verify(final int messages) {
-        begin(Check.CONTENT);
+        begin(MessageCheck.CONTENT);
         for (int i = 0; i < messages; i++) {
             final long sequence = nextSequence++;
-            BenchmarkFrame.writeHeader(message, 0, run, phase, sequence, 0, messageBytes);
+            BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
             sentContent.fill(message, 0);
             send(sequence);
-            await(sequence);
+            awaitResponse(sequence);
         }
-        end();
+        endPhase();
     }
 
     /**
-     * Ends a phase.
+     * Ends the phase and returns its message counters.
      *
-     * @return what became of its messages.
-     * @throws TransportException if either end saw a wrong message, or the far end does not answer.
+     * @throws TransportException if a message was corrupt or the server does not respond.
      */
-    public PhaseCounts end() {
-        final Progress far = link.ask();
-        if (wrong.get() + far.wrong() > 0) {
-            throw wrongBytes(far.wrong());
+    public PhaseCounts endPhase() {
+        final ServerProgress serverProgress = controlChannel.requestProgress();
+        if (corruptCount.get() + serverProgress.corrupt() > 0) {
+            throw corruptionError(serverProgress.corrupt());
         }
-        return new PhaseCounts(nextSequence, nextSequence, stale.get() + far.outOfOrder(), refused);
+        return new PhaseCounts(
+                nextSequence, nextSequence, staleCount.get() + serverProgress.outOfOrder(), backPressureCount);
     }
 
     /** Closes the connection; the node stays open. */
@@ -257,58 +239,58 @@ public final class ClosedLoop implements AutoCloseable {
     private void send(final long sequence) {
         SendStatus status = connection.send(message, 0, messageBytes);
         while (status != SendStatus.ACCEPTED) {
-            refused++;
-            link.onNotAccepted(status, sequence);
+            backPressureCount++;
+            controlChannel.onNotAccepted(status, sequence);
             status = connection.send(message, 0, messageBytes);
         }
-        link.turn(sequence);
+        controlChannel.onDutyCycle(sequence);
     }
 
-    private void await(final long sequence) {
-        while ((long) ANSWERED.getAcquire(this) != sequence) {
+    private void awaitResponse(final long sequence) {
+        while ((long) LAST_RESPONSE_SEQUENCE.getAcquire(this) != sequence) {
             if (connection.poll(1) == 0) {
                 emptyPolls++;
-                if (wrong.get() != 0) {
-                    throw wrongBytes(0);
+                if (corruptCount.get() != 0) {
+                    throw corruptionError(0);
                 }
-                link.idle(sequence);
+                controlChannel.idle(sequence);
             }
         }
     }
 
-    private TransportException wrongBytes(final long wrongThere) {
-        return link.failure(
-                "the transport delivers wrong messages: " + wrong.get() + " with a wrong length or content came back, "
-                        + wrongThere + " arrived at the server, of messages of " + messageBytes + " bytes");
+    private TransportException corruptionError(final long serverCorruptCount) {
+        return controlChannel.failure("the transport corrupts messages: " + corruptCount.get()
+                + " with a wrong length or content arrived at the client, " + serverCorruptCount
+                + " at the server; message length " + messageBytes + " bytes");
     }
 
-    /** What comes back. */
-    private final class Answers extends Lane {
+    /** The response handler. */
+    private final class EchoResponseHandler extends LoadConnection {
         private final MessageContent content = new MessageContent();
 
-        Answers(final ClientEnd end) {
-            super(end);
+        EchoResponseHandler(final ClientContext context) {
+            super(context);
         }
 
         @Override
-        protected void onWrong() {
-            wrong.incrementAndGet();
+        protected void onCorrupt() {
+            corruptCount.incrementAndGet();
         }
 
         @Override
-        protected Delivery onAnswer(final DirectBuffer buffer, final int offset, final int length) {
+        protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
             final long sequence = BenchmarkFrame.sequence(buffer, offset);
-            // Answers come for what was sent only, so the next one after the last is the one in flight.
-            if (sequence != answered + 1 || BenchmarkFrame.phase(buffer, offset) != phase) {
-                stale.incrementAndGet();
+            // Only one message is in flight, so the expected sequence is the last one plus 1.
+            if (sequence != lastResponseSequence + 1 || BenchmarkFrame.phase(buffer, offset) != phase) {
+                staleCount.incrementAndGet();
             } else if (isContentChecked && !content.isIntact(buffer, offset, length)) {
-                wrong.incrementAndGet();
+                corruptCount.incrementAndGet();
             } else {
-                final Payload carried = payload;
-                if (carried != null && !isContentChecked) {
-                    carried.read(buffer, offset + BenchmarkFrame.HEADER_BYTES);
+                final PayloadCodec codec = payload;
+                if (codec != null && !isContentChecked) {
+                    codec.read(buffer, offset + BenchmarkFrame.HEADER_BYTES);
                 }
-                ANSWERED.setRelease(ClosedLoop.this, sequence);
+                LAST_RESPONSE_SEQUENCE.setRelease(ClosedLoop.this, sequence);
             }
             return Delivery.CONSUMED;
         }

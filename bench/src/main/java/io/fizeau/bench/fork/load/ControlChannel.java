@@ -1,16 +1,16 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.EchoHandler;
-import io.fizeau.bench.protocol.EchoHandler.Role;
 import io.fizeau.bench.protocol.LoadSettings;
-import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.ServerRole;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.message.BenchmarkFrame;
-import io.fizeau.core.message.ControlFrame;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -28,154 +28,152 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A client loop's connection to its {@link EchoHandler}: begins phases, asks for progress, and keeps an eye on node, peer and time
- * while the loop waits, without a clock reading on the loop's path.
+ * The control channel from a load generator to its {@link EchoHandler}. It starts phases and requests progress. While
+ * the load generator waits, it checks the node, the server and the timeout periodically, which keeps clock reads off
+ * the hot path.
  *
- * <p>Used by the loop's thread; {@link #onControl} by the thread that delivers, which may be another.
+ * <p>Used by the load generator's thread, except {@link #onControl}, which the delivering thread calls.
  */
 public final class ControlChannel {
-    private static final long NODE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Between two looks at the clock. With polls of up to a microsecond, and yields of up to some milliseconds, far below 100 ms. */
-    private static final int POLLS_PER_LOOK = 1024;
+    private static final long NODE_POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /**
+     * The polls between clock reads. With polls of up to 1 us and yields of a few ms, checks are far less than 100 ms
+     * apart.
+     */
+    private static final int POLLS_PER_CHECK = 1024;
 
-    private static final int YIELDS_PER_LOOK = 8;
+    private static final int YIELDS_PER_CHECK = 8;
     private static final int POLL_LIMIT = 16;
 
-    private static final VarHandle ANSWERED = ConstantBootstraps.fieldVarHandle(
-            MethodHandles.lookup(), "answered", VarHandle.class, ControlChannel.class, long.class);
+    private static final VarHandle LAST_RESPONSE_ID = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "lastResponseId", VarHandle.class, ControlChannel.class, long.class);
 
-    private final ClientEnd end;
+    private final ClientContext context;
     private final LoadSettings settings;
     private final Connection connection;
-    private final UnsafeBuffer control = new UnsafeBuffer(new byte[ControlFrame.BYTES]);
+    private final UnsafeBuffer requestBuffer = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
     private final boolean isCallerDriven;
     final boolean isBlocking;
-    private final boolean isPolledWhenRefused;
-    private final IdleStrategy idle;
+    private final boolean pollsOnBackPressure;
+    private final IdleStrategy idleStrategy;
     private final StallDetector stalls;
-    private final int pollsPerLook;
+    private final int pollsPerCheck;
 
-    // Written by the loop's thread between phases; the request that goes out after them publishes them.
-    private volatile int run;
+    // Written by the load generator's thread between phases; published by the next request.
+    private volatile int runId;
     private volatile int phase;
-    private long request;
+    private long requestId;
 
-    // Written by the delivering thread in onControl, published by ANSWERED.
-    long arrived;
-    long next;
-    long wrong;
+    // Written by the delivering thread in onControl; published by LAST_RESPONSE_ID.
+    long received;
+    long nextSequence;
+    long corrupt;
     private long outOfOrder;
-    private long answered = -1;
+    private long lastResponseId = -1;
 
-    // The loop's thread only.
+    // Confined to the load generator's thread.
     private boolean isPaused;
-    private int untilLook;
-    private long nodePolledNs = System.nanoTime();
+    private int pollsUntilCheck;
+    private long lastNodePollNs = System.nanoTime();
     private long lastProgress = Long.MIN_VALUE;
-    private long progressedNs = System.nanoTime();
+    private long lastProgressNs = System.nanoTime();
 
-    private ControlChannel(final ClientEnd end, final Connection connection, final Delivering delivering) {
-        this.end = end;
-        this.stalls = end.stalls();
-        this.settings = end.settings();
+    private ControlChannel(
+            final ClientContext context, final Connection connection, final DeliveryThread deliveryThread) {
+        this.context = context;
+        this.stalls = context.stalls();
+        this.settings = context.settings();
         this.connection = connection;
-        this.isCallerDriven = delivering == Delivering.LOOP && connection.driving() == Driving.CALLER;
+        this.isCallerDriven =
+                deliveryThread == DeliveryThread.LOOP && connection.threadingMode() == ThreadingMode.CALLER;
         this.isBlocking = isCallerDriven && settings.guarantees().has(Guarantee.BLOCKING_DELIVERY);
-        // Where the ends take turns, the turn comes back with a poll; else a poll that waits may wait in vain.
-        this.isPolledWhenRefused =
+        // A half-duplex transport needs a poll before it can send again; a blocking duplex poll might never return.
+        this.pollsOnBackPressure =
                 isCallerDriven && !(isBlocking && settings.guarantees().has(Guarantee.DUPLEX));
-        this.idle = settings.idle().newStrategy();
-        this.pollsPerLook = settings.idle() == Idle.SPIN ? POLLS_PER_LOOK : YIELDS_PER_LOOK;
-    }
-
-    /** Whose thread delivers once the connection is open. */
-    public enum Delivering {
-        /** The loop's, or the transport's own. */
-        LOOP,
-        /** Another thread of the loop, which polls from then on, also while the loop waits for an answer. */
-        ANOTHER_THREAD
+        this.idleStrategy = settings.idle().newStrategy();
+        this.pollsPerCheck = settings.idle() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
     }
 
     /**
-     * Connects, and waits until the connection is open.
+     * Connects, and blocks until the connection is open. The calling thread must be allowed to poll the node.
      *
-     * @param end where it starts from; the calling thread may poll its node.
-     * @param handler gets the connection's callbacks; it hands control frames to {@link #onControl}.
-     * @param delivering whose thread delivers from then on.
-     * @return a link to the far end, whose connection the caller closes.
-     * @throws TransportException if there is no connection in time.
+     * @param handler the connection's handler; it must pass control frames to {@link #onControl}.
+     * @param deliveryThread the thread that delivers afterwards.
+     * @return the channel; the caller must close its connection.
+     * @throws TransportException if the connection times out.
      */
     public static ControlChannel connect(
-            final ClientEnd end, final ConnectionHandler handler, final Delivering delivering) {
+            final ClientContext context, final ConnectionHandler handler, final DeliveryThread deliveryThread) {
         Connection connection = null;
         try {
-            connection = end.node().connect(end.address(), handler);
+            connection = context.node().connect(context.address(), handler);
             Connections.awaitOpen(
-                    end.node(), connection, Duration.ofNanos(end.settings().timeoutNs()));
-            if (connection.driving() == Driving.OWN
-                    && !end.settings().guarantees().has(Guarantee.CONCURRENT_SEND)) {
+                    context.node(),
+                    connection,
+                    Duration.ofNanos(context.settings().timeoutNs()));
+            if (connection.threadingMode() == ThreadingMode.INTERNAL
+                    && !context.settings().guarantees().has(Guarantee.CONCURRENT_SEND)) {
                 throw TransportException.badRequest(
-                        "driving=own at the connecting end needs a transport that lets one thread"
-                                + " send while another delivers: use driving=caller");
+                        "threading=internal on the client requires a transport that lets one thread"
+                                + " send while another delivers: use threading=caller");
             }
         } catch (final TransportException e) {
             if (connection != null) {
                 connection.close();
             }
-            final String diagnosis = end.watch().diagnosis();
+            final String diagnosis = context.peerWatch().diagnosis();
             throw diagnosis.isEmpty() ? e : new TransportException(e.nextStep(), e.getMessage() + "; " + diagnosis, e);
         }
-        return new ControlChannel(end, connection, delivering);
+        return new ControlChannel(context, connection, deliveryThread);
     }
 
-    /**
-     * The connection.
-     *
-     * @return it, open or closed.
-     */
+    /** Returns the connection, which may be closed. */
     public Connection connection() {
         return connection;
     }
 
     /**
-     * Begins a phase at the far end and returns once the far end is in it.
+     * Starts a phase on the server, and blocks until the server has acknowledged it.
      *
-     * @param role what the far end does with the phase's messages.
-     * @param check how closely it looks at each.
-     * @param newRun the run, in the header of each message.
-     * @param newPhase the phase, in the header of each message.
-     * @param creditEvery messages to a credit; 0 for none.
-     * @throws TransportException if the far end does not answer in time.
+     * @param role how the server handles the phase's messages.
+     * @param check how the server validates each message.
+     * @param newRunId the run ID in each message header.
+     * @param newPhase the phase in each message header.
+     * @param messagesPerCredit the number of messages per credit; 0 for no credits.
+     * @throws TransportException if the server does not respond in time.
      */
     public void begin(
-            final Role role, final Check check, final int newRun, final int newPhase, final long creditEvery) {
+            final ServerRole role,
+            final MessageCheck check,
+            final int newRunId,
+            final int newPhase,
+            final long messagesPerCredit) {
         isPaused = false;
-        run = newRun;
+        runId = newRunId;
         phase = newPhase;
         ControlFrame.writeBegin(
-                control,
-                ++request,
-                newRun,
+                requestBuffer,
+                ++requestId,
+                newRunId,
                 newPhase,
                 EchoHandler.roleBits(role, check),
                 settings.messageBytes(),
-                creditEvery);
+                messagesPerCredit);
         exchange();
-        // A new phase counts from 0 again: the same number as a while ago does not mean that nothing came.
+        // Counters restart at 0 in a new phase, so a repeated value must not count as a lack of progress.
         lastProgress = Long.MIN_VALUE;
     }
 
     /**
-     * Asks how far the phase is, and waits for the answer.
+     * Requests the server's counters for the current phase, and blocks until they arrive.
      *
-     * @return what the far end says of it.
-     * @throws TransportException if it does not answer in time.
+     * @throws TransportException if the server does not respond in time.
      */
-    public Progress ask() {
-        ControlFrame.writeAsk(control, ++request, run, phase);
+    public ServerProgress requestProgress() {
+        ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
         if (isPaused) {
-            ControlFrame.markPaused(control);
+            ControlFrame.markPaused(requestBuffer);
         }
         return exchange();
     }
@@ -188,119 +186,113 @@ public final class ControlChannel {
      */
     void ping(final boolean pauses) {
         isPaused = pauses;
-        look(System.nanoTime());
-        ask();
+        checkLiveness(System.nanoTime());
+        requestProgress();
     }
 
-    /** Asks, and does not wait: the answer comes as a credit does. {@return the number of this request} */
-    long askForCredit() {
-        ControlFrame.writeAsk(control, ++request, run, phase);
-        if (connection.send(control, 0, ControlFrame.BYTES) == SendStatus.ACCEPTED) {
+    /** Requests progress without waiting; the response arrives like a credit. Returns the request ID. */
+    long requestCredit() {
+        ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
+        if (connection.send(requestBuffer, 0, ControlFrame.FRAME_BYTES) == SendStatus.ACCEPTED) {
             connection.flush();
         }
-        return request;
+        return requestId;
     }
 
-    /** The number of the request that was answered last. */
-    long answeredRequest() {
-        return (long) ANSWERED.getAcquire(this);
+    /** Returns the ID of the latest request with a response. */
+    long lastResponseId() {
+        return (long) LAST_RESPONSE_ID.getAcquire(this);
     }
 
     /**
-     * For the handler, with a control frame. Called by the thread that delivers.
+     * Handles a control frame. Called on the delivering thread.
      *
-     * @param buffer holds the frame.
-     * @param offset where it starts.
-     * @return true if it speaks of the present phase.
+     * @return true if the frame belongs to the current phase.
      */
     public boolean onControl(final DirectBuffer buffer, final int offset) {
-        if (ControlFrame.meantRun(buffer, offset) != run || ControlFrame.meantPhase(buffer, offset) != phase) {
+        if (ControlFrame.targetRun(buffer, offset) != runId || ControlFrame.targetPhase(buffer, offset) != phase) {
             return false;
         }
-        arrived = ControlFrame.arrived(buffer, offset);
-        next = ControlFrame.next(buffer, offset);
-        wrong = ControlFrame.wrong(buffer, offset);
-        outOfOrder = ControlFrame.outOfOrder(buffer, offset);
-        final long answers = BenchmarkFrame.sequence(buffer, offset);
-        if (answers > answered) {
-            ANSWERED.setRelease(this, answers);
+        received = ControlFrame.receivedCount(buffer, offset);
+        nextSequence = ControlFrame.nextSequence(buffer, offset);
+        corrupt = ControlFrame.invalidCount(buffer, offset);
+        outOfOrder = ControlFrame.outOfOrderCount(buffer, offset);
+        final long responseId = BenchmarkFrame.sequence(buffer, offset);
+        if (responseId > lastResponseId) {
+            LAST_RESPONSE_ID.setRelease(this, responseId);
         }
         return true;
     }
 
     /**
-     * After a poll that found nothing: idles, and looks at node, peer and time now and then.
+     * Idles after an empty poll, and periodically checks the node, the server and the timeout.
      *
-     * @param progress any figure that changes as long as the loop gets on.
-     * @throws TransportException if it has not changed for too long, the connection is closed or the far end is gone.
+     * @param progress any value that changes whenever the load generator makes progress.
+     * @throws TransportException if progress has timed out, the connection is closed, or the server has exited.
      */
     public void idle(final long progress) {
-        idle.idle();
+        idleStrategy.idle();
         stalls.onPoll();
-        // A poll that waited has cost more than a look does.
-        if (isBlocking || --untilLook <= 0) {
-            look(progress);
+        // A blocking poll costs more than a check.
+        if (isBlocking || --pollsUntilCheck <= 0) {
+            checkLiveness(progress);
         }
     }
 
     /**
-     * Once for each turn of the loop, with a message under way: so that the node is polled even where every poll finds something.
-     *
-     * @param progress as in {@link #idle(long)}.
-     * @throws TransportException as there.
+     * Runs the periodic checks of {@link #idle(long)} without idling. Call it once per duty cycle, so that the node is
+     * polled even if no poll is empty.
      */
-    public void turn(final long progress) {
-        if (--untilLook <= 0) {
-            look(progress);
+    public void onDutyCycle(final long progress) {
+        if (--pollsUntilCheck <= 0) {
+            checkLiveness(progress);
         }
     }
 
     /**
-     * After a send or flush that was not accepted: the connection is fit to be offered the message again, or the run fails.
+     * Handles a rejected send or flush. Returns if the caller may retry.
      *
-     * @param status what the connection said.
-     * @param progress as in {@link #idle(long)}.
-     * @throws TransportException if it never will be.
+     * @param progress see {@link #idle(long)}.
+     * @throws TransportException if a retry cannot succeed.
      */
     public void onNotAccepted(final SendStatus status, final long progress) {
         switch (status) {
             case ACCEPTED -> {}
             case BACK_PRESSURED -> {
-                if (isPolledWhenRefused) {
+                if (pollsOnBackPressure) {
                     connection.poll(POLL_LIMIT);
                 }
                 idle(progress);
             }
             case NOT_CONNECTED, CLOSED -> throw failure("the connection is closed");
             case TOO_LONG ->
-                throw failure("a message of " + settings.messageBytes() + " bytes is longer than the transport takes ("
-                        + connection.maxMessageBytes() + ")");
+                throw failure("a message of " + settings.messageBytes()
+                        + " bytes exceeds the transport's max message length (" + connection.maxMessageBytes() + ")");
         }
     }
 
     /**
-     * An exception that says what is known of the far end as well.
-     *
-     * @param what went wrong.
-     * @return a failure of the run.
+     * Returns an exception that fails the run, with the close reason and the server's diagnosis appended to the
+     * message.
      */
-    public TransportException failure(final String what) {
+    public TransportException failure(final String message) {
         final CloseReason reason = connection.closeReason();
         return new TransportException(
-                NextStep.FAIL_RUN, end.watch().explain(reason == null ? what : what + " (" + reason + ')'));
+                NextStep.FAIL_RUN,
+                context.peerWatch().explain(reason == null ? message : message + " (" + reason + ')'));
     }
 
-    private Progress exchange() {
+    private ServerProgress exchange() {
         final long startNs = System.nanoTime();
-        long sentNs = startNs - REPEAT_NS;
-        while (answeredRequest() != request) {
+        long sentNs = startNs - RETRY_INTERVAL_NS;
+        while (lastResponseId() != requestId) {
             final long nowNs = System.nanoTime();
             if (nowNs - startNs > settings.timeoutNs()) {
-                throw failure("the server does not answer within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs())
+                throw failure("the server did not respond within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs())
                         + " ms");
             }
-            if (nowNs - sentNs >= REPEAT_NS) {
-                final SendStatus status = connection.send(control, 0, ControlFrame.BYTES);
+            if (nowNs - sentNs >= RETRY_INTERVAL_NS) {
+                final SendStatus status = connection.send(requestBuffer, 0, ControlFrame.FRAME_BYTES);
                 if (status == SendStatus.ACCEPTED) {
                     sentNs = nowNs;
                     connection.flush();
@@ -311,18 +303,18 @@ public final class ControlChannel {
                 idle(nowNs);
             }
         }
-        return new Progress(arrived, next, wrong, outOfOrder);
+        return new ServerProgress(received, nextSequence, corrupt, outOfOrder);
     }
 
-    private void look(final long progress) {
-        untilLook = pollsPerLook;
+    private void checkLiveness(final long progress) {
+        pollsUntilCheck = pollsPerCheck;
         final long nowNs = System.nanoTime();
-        if (nowNs - nodePolledNs >= NODE_POLL_NS) {
-            nodePolledNs = nowNs;
+        if (nowNs - lastNodePollNs >= NODE_POLL_INTERVAL_NS) {
+            lastNodePollNs = nowNs;
             if (isCallerDriven) {
-                end.node().poll(POLL_LIMIT);
+                context.node().poll(POLL_LIMIT);
             }
-            if (!end.watch().isAlive()) {
+            if (!context.peerWatch().isAlive()) {
                 throw failure("the server is gone");
             }
         }
@@ -331,19 +323,9 @@ public final class ControlChannel {
         }
         if (progress != lastProgress) {
             lastProgress = progress;
-            progressedNs = nowNs;
-        } else if (nowNs - progressedNs > settings.timeoutNs()) {
-            throw failure("no answer within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs()) + " ms");
+            lastProgressNs = nowNs;
+        } else if (nowNs - lastProgressNs > settings.timeoutNs()) {
+            throw failure("no response within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs()) + " ms");
         }
     }
-
-    /**
-     * What the far end says of a phase.
-     *
-     * @param arrived how many messages have arrived, each counted once.
-     * @param next the highest sequence that has arrived, plus 1.
-     * @param wrong how many messages had a wrong length, phase or content.
-     * @param outOfOrder how many came twice or after a later one; they are not in {@code arrived}.
-     */
-    public record Progress(long arrived, long next, long wrong, long outOfOrder) {}
 }

@@ -4,59 +4,43 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * When each delivery came, in the order in which they came, in room that was made before. What comes when it is full is counted
- * and not kept. One thread records, any thread reads; a reader sees what was recorded before it looked.
+ * A preallocated log of delivery timestamps in arrival order. Deliveries beyond the capacity are only counted. One
+ * thread records; any thread may read.
  */
 public final class DeliveryTrace {
     private final long[] timesNs;
     private final AtomicInteger size = new AtomicInteger();
-    private long beyond; // by the recording thread
+    private long overflowCount; // written by the recording thread
 
-    /**
-     * Makes room.
-     *
-     * @param capacity for how many deliveries.
-     */
+    /** Creates a trace for the given number of deliveries. */
     public DeliveryTrace(final int capacity) {
         this.timesNs = new long[capacity];
     }
 
-    /** Forgets all; while nobody records. */
+    /** Clears the trace. Must not run concurrently with {@link #record}. */
     public void clear() {
         size.set(0);
-        beyond = 0;
+        overflowCount = 0;
     }
 
-    /**
-     * How many found no room.
-     *
-     * @return a count.
-     */
-    public long beyond() {
-        return beyond;
+    /** Returns the number of deliveries that did not fit. */
+    public long overflowCount() {
+        return overflowCount;
     }
 
-    /**
-     * The times that were kept.
-     *
-     * @return a copy, in nanoseconds of the recording clock, rising.
-     */
+    /** Returns a copy of the timestamps in ascending order. */
     public long[] timesNs() {
         return Arrays.copyOf(timesNs, size.get());
     }
 
-    /**
-     * Keeps a time. The hot path: allocates nothing.
-     *
-     * @param nowNs when the delivery came.
-     */
+    /** Records a delivery. Does not allocate. */
     public void record(final long nowNs) {
-        final int at = size.getPlain();
-        if (at == timesNs.length) {
-            beyond++;
+        final int index = size.getPlain();
+        if (index == timesNs.length) {
+            overflowCount++;
         } else {
-            timesNs[at] = nowNs;
-            size.setRelease(at + 1);
+            timesNs[index] = nowNs;
+            size.setRelease(index + 1);
         }
     }
 }

@@ -3,14 +3,10 @@ package io.fizeau.bench.fork.load;
 import io.fizeau.bench.common.stall.LatencyBounds;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallWindow;
-import io.fizeau.bench.fork.load.ControlChannel.Delivering;
-import io.fizeau.bench.fork.load.OpenLoopLane.PhaseGate;
-import io.fizeau.bench.fork.load.OpenLoopLane.ReceivingThread;
-import io.fizeau.bench.fork.load.PacedSender.Outlet;
 import io.fizeau.bench.protocol.EchoHandler;
-import io.fizeau.bench.protocol.EchoHandler.Role;
 import io.fizeau.bench.protocol.LoadSettings;
-import io.fizeau.bench.protocol.LoadSettings.Check;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
@@ -27,69 +23,72 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.CompilerControl;
 
 /**
- * Messages leave on a schedule that never asks whether the last one came back; the far end sends each one back, and its latency
- * counts from when it was due. It tells what a transport's latency is at a load, with every stall in it.
+ * An open-loop load generator. It sends on a schedule that is independent of the responses, and measures latency from
+ * the intended send time. The result is the latency under load, free of coordinated omission.
  *
- * <p>Used by one thread, which is the thread that may poll the node. Answers come on that thread, on the transport's own, or on
- * receiving threads of the loop, as its settings say.
+ * <p>Confined to the thread that polls the node. Depending on the settings, responses are delivered on that thread, on
+ * the transport's internal threads, or on receiver threads.
  */
 public final class OpenLoop implements AutoCloseable {
     private static final int POLL_LIMIT = 64;
-    private static final int IDLES_PER_LOOK = 4096;
+    private static final int IDLES_PER_CHECK = 4096;
 
     /** Long enough that an early send still runs the sender's wait loop. */
     private static final long EARLY_SEND_DELAY_NS = 2_000;
-    /** In a pass that checks bytes: each waits for the deadline. */
-    private static final int MISSED_TO_GIVE_UP = 10;
+    /** The max missing responses in a verification phase, where each one costs a full deadline. */
+    private static final int MAX_MISSED_RESPONSES = 10;
 
     /** How long a slice waits for responses that a control response may have overtaken. */
-    private static final long REORDERING_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long REORDERING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private static final long STOP_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
-    private final ClientEnd end;
+    private final ClientContext context;
     private final LoadSettings settings;
-    private final OpenLoopSettings open;
+    private final OpenLoopSettings loopSettings;
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final MessageContent content = new MessageContent();
     private final PacedSender sender;
-    private final List<ResponseTracker> ledgers = new ArrayList<>();
-    private final List<OpenLoopLane> lanes = new ArrayList<>();
-    private final List<ReceivingThread> receivers = new ArrayList<>();
-    private final Lanes outlet = new Lanes();
-    private final PhaseGate gate = new PhaseGate();
+    private final List<ResponseTracker> trackers = new ArrayList<>();
+    private final List<OpenLoopConnection> connections = new ArrayList<>();
+    private final List<ReceiverThread> receivers = new ArrayList<>();
+    private final RoundRobinSink sink = new RoundRobinSink();
+    private final PhaseState phaseState = new PhaseState();
     private final StallDetector stalls;
     private boolean isContentFilled;
     private int phase;
-    private long startedNs;
-    private long tookNs; // with the next two by finish
+    private long startNs;
+    private long elapsedNs; // this and the next two are written by finish
     private long unsent;
-    private long wrongThere;
+    private long serverCorruptCount;
     private long staleBefore;
     private long polls;
     private long usefulPolls;
 
     /**
-     * Connects to a {@link EchoHandler}.
+     * Connects to an {@link EchoHandler}. The calling thread must be allowed to poll the node until this returns, and
+     * afterwards unless there are receiver threads.
      *
-     * @param end where it starts from. The calling thread may poll its node until this returns, and afterwards if the loop has no
-     *     receiving threads.
-     * @param open what it offers.
-     * @param threads makes the receiving threads.
-     * @throws TransportException if there is no connection in time.
+     * @param loopSettings the offered load.
+     * @param threads the factory of the receiver threads.
+     * @throws TransportException if the connection times out.
      */
-    public OpenLoop(final ClientEnd end, final OpenLoopSettings open, final ThreadFactory threads) {
-        this.end = end;
-        this.stalls = end.stalls();
-        this.settings = end.settings();
-        this.open = open;
+    public OpenLoop(final ClientContext context, final OpenLoopSettings loopSettings, final ThreadFactory threads) {
+        this.context = context;
+        this.stalls = context.stalls();
+        this.settings = context.settings();
+        this.loopSettings = loopSettings;
         this.randomMessage = new RandomMessage(settings.messageBytes(), BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
         this.sender = new PacedSender(
-                open.arrivals().newSchedule(), open.arrivals().ratePerSecond(), open.deadlineNs(), this::nowNs, outlet);
+                loopSettings.arrivals().newSchedule(),
+                loopSettings.arrivals().ratePerSecond(),
+                loopSettings.deadlineNs(),
+                this::nowNs,
+                sink);
         try {
-            connectLanes();
+            connectAll();
             startReceivers(threads);
         } catch (final RuntimeException | Error e) {
             close();
@@ -97,14 +96,10 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
-    /**
-     * Makes room for the messages of a phase, so that nothing is allocated while one runs.
-     *
-     * @param seconds how long a phase is.
-     */
+    /** Preallocates the state for a phase of the given duration, so that the phase does not allocate. */
     public void reserve(final double seconds) {
-        final long messages = (long) Math.ceil(open.arrivals().ratePerSecond() * seconds);
-        ledgers.forEach(ledger -> ledger.reserve(messages));
+        final long messages = (long) Math.ceil(loopSettings.arrivals().ratePerSecond() * seconds);
+        trackers.forEach(tracker -> tracker.reserve(messages));
         if (stalls.isEnabled()) {
             // An iteration may last somewhat longer than planned.
             sender.messageLog.reserve(2 * messages + 1);
@@ -112,45 +107,44 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /**
-     * Keeps when each answer comes, from the next phase on. For a loop of one connection.
+     * Records the arrival time of each response into a trace, starting with the next phase.
      *
-     * @param trace where to; the loop writes to it while a phase runs.
-     * @throws TransportException if there are several connections, whose answers may come on several threads.
+     * @throws TransportException if there are multiple connections, whose responses may arrive on different threads.
      */
     public void traceInto(final DeliveryTrace trace) {
-        if (lanes.size() != 1) {
+        if (connections.size() != 1) {
             throw TransportException.badRequest(
-                    "connections=" + lanes.size() + " is not allowed: deliveries are traced on 1 connection");
+                    "connections=" + connections.size() + " is not allowed: deliveries are traced on 1 connection");
         }
-        lanes.get(0).traceInto(trace);
+        connections.get(0).traceInto(trace);
     }
 
     /**
-     * Starts a phase. Its first message is due after the first interval, counted from the first {@link #sendNext()}.
+     * Starts a phase. The first message is scheduled one interval after the first {@link #sendNext()}.
      *
-     * @param check how closely both ends look at each message.
-     * @throws TransportException if the far end does not answer.
+     * @param check how client and server validate each message.
+     * @throws TransportException if the server does not respond.
      */
-    public void begin(final Check check) {
+    public void begin(final MessageCheck check) {
         phase++;
         unsent = 0;
-        isContentFilled = check == Check.CONTENT;
+        isContentFilled = check == MessageCheck.CONTENT;
         sender.begin(phase);
-        ledgers.forEach(ResponseTracker::open);
-        gate.open(phase, check);
+        trackers.forEach(ResponseTracker::open);
+        phaseState.open(phase, check);
         polls = -sum(receiver -> receiver.polls);
         usefulPolls = -sum(receiver -> receiver.usefulPolls);
-        for (final OpenLoopLane lane : lanes) {
-            lane.link().begin(Role.ECHO, check, end.run(), phase, 0);
+        for (final OpenLoopConnection connection : connections) {
+            connection.controlChannel().begin(ServerRole.ECHO, check, context.runId(), phase, 0);
         }
-        startedNs = System.nanoTime();
+        startNs = System.nanoTime();
     }
 
     /**
-     * Waits until the next message is due, and sends it.
+     * Waits for the next intended send time, and sends a message.
      *
-     * @return its sequence, so that a benchmark has something to consume.
-     * @throws TransportException if the connection closes or the far end is gone.
+     * @return the sequence number, for the benchmark to consume.
+     * @throws TransportException if the connection closes or the server has exited.
      */
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
     public long sendNext() {
@@ -167,25 +161,25 @@ public final class OpenLoop implements AutoCloseable {
      */
     public long sendEarly() {
         final long intendedNs = sender.nextIntendedNs();
-        while (answered() < sender.accepted() && nowNs() - intendedNs < 0) {
-            outlet.idle(intendedNs);
+        while (responseCount() < sender.accepted() && nowNs() - intendedNs < 0) {
+            sink.idle(intendedNs);
         }
-        outlet.untilLook = 0; // otherwise the periodic checks are compiled during the measurement
+        sink.idlesUntilCheck = 0; // otherwise the periodic checks are compiled during the measurement
         sender.advanceSchedule(nowNs() + EARLY_SEND_DELAY_NS);
         return sendNext();
     }
 
     /**
-     * Waits until fewer than so many messages are under way, and sends one that is due just then: a closed loop with a window, in
-     * which the schedule has no say. Not to be mixed with {@link #sendNext()} in a phase.
+     * Sends a message as soon as fewer than {@code window} are in flight, ignoring the schedule: a windowed closed
+     * loop. Must not be mixed with {@link #sendNext()} in a phase.
      *
-     * @param window how many messages are under way from then on, 1 or more.
-     * @return its sequence.
-     * @throws TransportException if no answer comes in time, the connection closes or the far end is gone.
+     * @param window the max number of messages in flight, at least 1.
+     * @return the sequence number.
+     * @throws TransportException on a timeout, a closed connection or an exited server.
      */
-    public long sendWithin(final int window) {
-        while (sender.accepted() - answered() >= window) {
-            outlet.idle(Long.MAX_VALUE);
+    public long sendWindowed(final int window) {
+        while (sender.accepted() - responseCount() >= window) {
+            sink.idle(Long.MAX_VALUE);
         }
         return sender.sendNow();
     }
@@ -199,14 +193,14 @@ public final class OpenLoop implements AutoCloseable {
      */
     public void pause() {
         final long endNs = System.nanoTime();
-        unsent += sender.finish(endNs, endNs + open.deadlineNs());
+        unsent += sender.finish(endNs, endNs + loopSettings.deadlineNs());
         // A control response follows the earlier responses, so a loss does not cost each slice the whole deadline.
         ping(true);
         final long untilNs = settings.guarantees().has(Guarantee.RELIABLE)
-                ? endNs + open.deadlineNs()
-                : System.nanoTime() + REORDERING_NS;
-        while (answered() < sender.accepted() && System.nanoTime() - untilNs < 0) {
-            outlet.idle(untilNs);
+                ? endNs + loopSettings.deadlineNs()
+                : System.nanoTime() + REORDERING_TIMEOUT_NS;
+        while (responseCount() < sender.accepted() && System.nanoTime() - untilNs < 0) {
+            sink.idle(untilNs);
         }
     }
 
@@ -214,56 +208,59 @@ public final class OpenLoop implements AutoCloseable {
      * Returns the median response time since the previous call, in nanoseconds, for a loop with one connection. No message may be in flight.
      */
     public double recentMedianNs() {
-        return ledgers.get(0).response.recentMedianNs();
+        return trackers.get(0).response.recentMedianNs();
     }
 
     /** Makes one unrecorded round trip on each connection, which pauses or resumes the server's cost counters. */
     public void ping(final boolean pauses) {
-        for (int i = 0; i < lanes.size(); i++) {
-            lanes.get(i).link().ping(pauses);
+        for (int i = 0; i < connections.size(); i++) {
+            connections.get(i).controlChannel().ping(pauses);
         }
     }
 
     /**
-     * Ends a phase, and says what it has shown.
+     * Calls {@link #finish()} and returns the {@link #report()}.
      *
-     * @return the same as {@link #report()} after {@link #finish()}.
-     * @throws TransportException if the far end does not answer.
+     * @throws TransportException if the server does not respond.
      */
-    public PhaseReport end() {
+    public PhaseReport endPhase() {
         finish();
         return report();
     }
 
     /**
-     * Ends a phase: sends what had fallen due, waits for answers until the deadline, and closes the account. What was allocated
-     * from {@link #begin} to here is the transport's, but for some hundred bytes.
+     * Ends the phase: sends the overdue messages, waits for responses until the deadline, and closes the trackers.
+     * Between {@link #begin} and the return of this method, the loop itself allocates only a few hundred bytes.
      *
-     * @throws TransportException if the far end does not answer.
+     * @throws TransportException if the server does not respond.
      */
     public void finish() {
         final long endNs = System.nanoTime();
-        tookNs = Math.max(1, endNs - startedNs);
-        unsent += sender.finish(endNs, endNs + open.deadlineNs());
-        while (answered() < sender.accepted() && System.nanoTime() - endNs < open.deadlineNs()) {
-            outlet.idle(endNs + open.deadlineNs());
+        elapsedNs = Math.max(1, endNs - startNs);
+        unsent += sender.finish(endNs, endNs + loopSettings.deadlineNs());
+        while (responseCount() < sender.accepted() && System.nanoTime() - endNs < loopSettings.deadlineNs()) {
+            sink.idle(endNs + loopSettings.deadlineNs());
         }
-        ledgers.forEach(ResponseTracker::close);
-        wrongThere = 0;
-        for (final OpenLoopLane lane : lanes) {
-            // Answered on the thread that delivers, so that thread is past everything it recorded of this phase.
-            wrongThere += lane.link().ask().wrong();
+        trackers.forEach(ResponseTracker::close);
+        serverCorruptCount = 0;
+        for (final OpenLoopConnection connection : connections) {
+            // The control response is handled on the delivering thread, so that thread has finished recording this
+            // phase.
+            serverCorruptCount += connection.controlChannel().requestProgress().corrupt();
         }
         polls += sum(receiver -> receiver.polls);
         usefulPolls += sum(receiver -> receiver.usefulPolls);
     }
 
     /**
-     * What the phase that {@link #finish()} has ended has shown, once. Makes copies of all that was recorded, some megabytes.
+     * Returns the results of the phase. Call it once after {@link #finish()}. Copies a few megabytes of recorded data.
      */
     public PhaseReport report() {
-        final long stale = lanes.stream().mapToLong(lane -> lane.stale.get()).sum();
-        final PhaseReport report = PhaseReport.of(sender, unsent, ledgers, wrongThere, stale - staleBefore, tookNs);
+        final long stale = connections.stream()
+                .mapToLong(connection -> connection.staleCount.get())
+                .sum();
+        final PhaseReport report =
+                PhaseReport.of(sender, unsent, trackers, serverCorruptCount, stale - staleBefore, elapsedNs);
         staleBefore = stale;
         return report;
     }
@@ -274,7 +271,7 @@ public final class OpenLoop implements AutoCloseable {
      */
     public Optional<LatencyBounds> correct(final StallWindow window) {
         return sender.accepted() > 0 && unsent == 0 && sender.messageLog.isComplete()
-                ? Optional.of(LatencyBounds.ofOpenLoop(sender.messageLog, open.deadlineNs(), window))
+                ? Optional.of(LatencyBounds.ofOpenLoop(sender.messageLog, loopSettings.deadlineNs(), window))
                 : Optional.empty();
     }
 
@@ -285,117 +282,121 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /**
-     * A phase in which every byte of every message is checked at both ends, one message under way at a time.
+     * Runs a phase in which client and server verify the full payload, with one message in flight.
      *
-     * @param messages how many to send.
-     * @throws TransportException if a message was changed on its way, or does not come although that was promised.
+     * @param messages the number of messages.
+     * @throws TransportException if a message is corrupt, or a reliable transport loses one.
      */
     public void verify(final int messages) {
-        begin(Check.CONTENT);
+        begin(MessageCheck.CONTENT);
         long missed = 0;
-        for (int i = 0; i < messages && missed <= MISSED_TO_GIVE_UP; i++) {
+        for (int i = 0; i < messages && missed <= MAX_MISSED_RESPONSES; i++) {
             sender.sendNow();
-            final long untilNs = System.nanoTime() + open.deadlineNs();
-            while (answered() + missed < sender.accepted() && System.nanoTime() - untilNs < 0) {
-                outlet.idle(untilNs);
+            final long untilNs = System.nanoTime() + loopSettings.deadlineNs();
+            while (responseCount() + missed < sender.accepted() && System.nanoTime() - untilNs < 0) {
+                sink.idle(untilNs);
             }
-            missed = sender.accepted() - answered();
+            missed = sender.accepted() - responseCount();
         }
-        final PhaseReport report = end();
+        final PhaseReport report = endPhase();
         if (report.counts().corrupt() > 0) {
-            throw first().failure("the transport delivers wrong messages: "
-                    + report.counts().corrupt() + " of " + messages + ", of " + settings.messageBytes()
-                    + " bytes each, came with a wrong length or content");
+            throw firstControlChannel()
+                    .failure("the transport corrupts messages: "
+                            + report.counts().corrupt() + " of " + messages + ", of " + settings.messageBytes()
+                            + " bytes each, arrived with a wrong length or content");
         }
         if (report.counts().lost() > 0 && settings.guarantees().has(Guarantee.RELIABLE)) {
-            throw first().failure("the transport promises to deliver, and "
-                    + report.counts().lost() + " of " + messages + " messages did not come back in time");
+            throw firstControlChannel()
+                    .failure("the transport guarantees delivery, but "
+                            + report.counts().lost() + " of " + messages + " messages had no response in time");
         }
     }
 
     /**
-     * Of the polls in the last phase, of the loop's own thread or of its receiving ones, whoever takes the answers, the share that
-     * found something. Known once the phase is over.
-     *
-     * @return from 0 to 1; NaN if none of them polls, or a poll sleeps.
+     * Returns the fraction of the last phase's polls that did work, on the sending thread or the receiver threads.
+     * Returns NaN if none of them polls or polls block. Valid after the phase has ended.
      */
-    public double usefulPollShare() {
+    public double usefulPollFraction() {
         return polls == 0 || settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
                 ? Double.NaN
                 : (double) usefulPolls / polls;
     }
 
-    /** Closes the connections and ends the receiving threads; the node stays open. */
+    /** Closes the connections and stops the receiver threads; the node stays open. */
     @Override
     public void close() {
-        receivers.forEach(ReceivingThread::stop);
-        lanes.forEach(OpenLoopLane::close);
-        receivers.forEach(receiver -> receiver.join(STOP_MS));
+        receivers.forEach(ReceiverThread::stop);
+        connections.forEach(OpenLoopConnection::close);
+        receivers.forEach(receiver -> receiver.join(JOIN_TIMEOUT_MS));
     }
 
-    private void connectLanes() {
-        // Whoever delivers has a ledger of its own.
-        final boolean isOneThread = switch (open.delivery()) {
+    private void connectAll() {
+        // Each delivering thread has its own tracker.
+        final boolean isSingleDeliveryThread = switch (loopSettings.responseThread()) {
             case SENDER -> true;
             case RECEIVER -> !settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION);
-            case TRANSPORT -> open.connections() == 1;
+            case TRANSPORT -> loopSettings.connections() == 1;
         };
-        final int ledgerCount = isOneThread ? 1 : open.connections();
-        for (int i = 0; i < ledgerCount; i++) {
-            ledgers.add(new ResponseTracker(sender, ledgerCount, open.connections()));
+        final int trackerCount = isSingleDeliveryThread ? 1 : loopSettings.connections();
+        for (int i = 0; i < trackerCount; i++) {
+            trackers.add(new ResponseTracker(sender, trackerCount, loopSettings.connections()));
         }
-        for (int i = 0; i < open.connections(); i++) {
-            final OpenLoopLane lane = new OpenLoopLane(end, gate, ledgers.get(i % ledgerCount));
-            lanes.add(lane);
-            lane.connect(
-                    open.delivery() == OpenLoopSettings.Delivery.RECEIVER
-                            ? Delivering.ANOTHER_THREAD
-                            : Delivering.LOOP);
+        for (int i = 0; i < loopSettings.connections(); i++) {
+            final OpenLoopConnection connection =
+                    new OpenLoopConnection(context, phaseState, trackers.get(i % trackerCount));
+            connections.add(connection);
+            connection.connect(
+                    loopSettings.responseThread() == ResponseThread.RECEIVER
+                            ? DeliveryThread.RECEIVER
+                            : DeliveryThread.LOOP);
         }
     }
 
     private void startReceivers(final ThreadFactory threads) {
-        if (open.delivery() != OpenLoopSettings.Delivery.RECEIVER) {
+        if (loopSettings.responseThread() != ResponseThread.RECEIVER) {
             return;
         }
         if (settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
-            lanes.forEach(lane -> receivers.add(new ReceivingThread(threads, lane.connection()::poll, settings)));
+            connections.forEach(
+                    connection -> receivers.add(new ReceiverThread(threads, connection.connection()::poll, settings)));
         } else {
-            receivers.add(new ReceivingThread(threads, end.node()::poll, settings));
+            receivers.add(new ReceiverThread(threads, context.node()::poll, settings));
         }
     }
 
-    private long sum(final Function<ReceivingThread, AtomicLong> counter) {
+    private long sum(final Function<ReceiverThread, AtomicLong> counter) {
         return receivers.stream()
                 .mapToLong(receiver -> counter.apply(receiver).get())
                 .sum();
     }
 
-    private ControlChannel first() {
-        return lanes.get(0).link();
+    private ControlChannel firstControlChannel() {
+        return connections.get(0).controlChannel();
     }
 
-    private long answered() {
-        long answered = 0;
-        for (int i = 0; i < ledgers.size(); i++) {
-            answered += ledgers.get(i).answered();
+    private long responseCount() {
+        long responseCount = 0;
+        for (int i = 0; i < trackers.size(); i++) {
+            responseCount += trackers.get(i).responseCount();
         }
-        return answered;
+        return responseCount;
     }
 
-    /** The loop's way to its connections. */
-    private final class Lanes implements Outlet {
-        private int untilLook = IDLES_PER_LOOK;
+    /** Sends round-robin over the connections. */
+    private final class RoundRobinSink implements PacedSink {
+        private int idlesUntilCheck = IDLES_PER_CHECK;
 
         @Override
-        public SendStatus offer(final long sequence, final long dueNs) {
-            final int count = lanes.size();
-            final OpenLoopLane lane = count == 1 ? lanes.get(0) : lanes.get((int) (sequence % count));
-            BenchmarkFrame.writeHeader(message, 0, end.run(), phase, sequence, dueNs, settings.messageBytes());
+        public SendStatus offer(final long sequence, final long intendedNs) {
+            final int count = connections.size();
+            final OpenLoopConnection connection =
+                    count == 1 ? connections.get(0) : connections.get((int) (sequence % count));
+            BenchmarkFrame.writeHeader(
+                    message, 0, context.runId(), phase, sequence, intendedNs, settings.messageBytes());
             if (isContentFilled) {
                 content.fill(message, 0);
             }
-            return lane.connection().send(message, 0, settings.messageBytes());
+            return connection.connection().send(message, 0, settings.messageBytes());
         }
 
         @Override
@@ -404,35 +405,35 @@ public final class OpenLoop implements AutoCloseable {
         }
 
         @Override
-        public void onRefused(final SendStatus status) {
-            first().onNotAccepted(status, progress());
+        public void onRejected(final SendStatus status) {
+            firstControlChannel().onNotAccepted(status, progress());
             poll();
         }
 
         @Override
         public void poll() {
             pollOnce();
-            first().turn(progress());
+            firstControlChannel().onDutyCycle(progress());
         }
 
         @Override
         public void idle(final long untilNs) {
             if (pollOnce() == 0) {
-                first().idle(progress());
+                firstControlChannel().idle(progress());
             }
-            if (--untilLook <= 0) {
-                look();
+            if (--idlesUntilCheck <= 0) {
+                checkLiveness();
             }
         }
 
         private int pollOnce() {
-            if (open.delivery() != OpenLoopSettings.Delivery.SENDER) {
+            if (loopSettings.responseThread() != ResponseThread.SENDER) {
                 return 0;
             }
             polls++;
-            final int work = lanes.size() == 1
-                    ? lanes.get(0).connection().poll(POLL_LIMIT)
-                    : end.node().poll(POLL_LIMIT);
+            final int work = connections.size() == 1
+                    ? connections.get(0).connection().poll(POLL_LIMIT)
+                    : context.node().poll(POLL_LIMIT);
             if (work > 0) {
                 usefulPolls++;
             }
@@ -440,13 +441,13 @@ public final class OpenLoop implements AutoCloseable {
         }
 
         private long progress() {
-            return sender.accepted() + answered();
+            return sender.accepted() + responseCount();
         }
 
-        private void look() {
-            untilLook = IDLES_PER_LOOK;
-            lanes.forEach(OpenLoopLane::requireOpen);
-            receivers.forEach(ReceivingThread::requireAlive);
+        private void checkLiveness() {
+            idlesUntilCheck = IDLES_PER_CHECK;
+            connections.forEach(OpenLoopConnection::requireOpen);
+            receivers.forEach(ReceiverThread::requireAlive);
         }
     }
 }

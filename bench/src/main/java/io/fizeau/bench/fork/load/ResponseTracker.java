@@ -1,60 +1,60 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.latency.SlowestMessages;
 import io.fizeau.bench.common.stall.MessageLog;
-import io.fizeau.bench.fork.load.PacedSender.Departures;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.latency.LatencyRecorder;
-import io.fizeau.core.latency.SlowestMessages;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * The account of the answers that one delivering thread sees: each message is on time, late, or not there yet, and whatever comes
- * beside that is counted too. It knows the messages whose sequence is {@code first} modulo {@code stride}.
+ * Tracks the responses that one delivering thread receives: on time, late, duplicate, reordered or corrupt. It covers
+ * every {@code stride}-th message.
  *
- * <p>One thread delivers. Another one opens and closes phases: it calls {@link #open} before anything of a phase can come, and reads
- * what was recorded once {@link #close()} has been called and the delivering thread was seen to handle something after that.
+ * <p>One thread delivers; another may open and close phases. That thread calls {@link #open} before any response of the
+ * phase can arrive. It reads the results after {@link #close()}, once the delivering thread has handled a later
+ * message.
  */
 public final class ResponseTracker {
-    /** How many messages of one phase a ledger can tell apart. */
+    /** The max number of messages per phase and tracker. */
     public static final int MAX_MESSAGES = 1 << 27;
 
-    private static final int FIRST_WORDS = 1 << 10;
-    private static final VarHandle ANSWERED = ConstantBootstraps.fieldVarHandle(
-            MethodHandles.lookup(), "answered", VarHandle.class, ResponseTracker.class, long.class);
+    private static final int INITIAL_BITSET_WORDS = 1 << 10;
+    private static final VarHandle RESPONSE_COUNT = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "responseCount", VarHandle.class, ResponseTracker.class, long.class);
 
     final LatencyRecorder response = LatencyRecorder.withEpisodes();
-    final LatencyRecorder service = LatencyRecorder.ofValues();
-    final LatencyRecorder flight = LatencyRecorder.ofValues();
+    final LatencyRecorder service = LatencyRecorder.withoutEpisodes();
+    final LatencyRecorder flight = LatencyRecorder.withoutEpisodes();
     final SlowestMessages slowest = new SlowestMessages();
     private final MessageLog messageLog;
 
-    private final Departures departures;
+    private final SendTimestampRing sendTimestamps;
     private final long stride;
-    private final long[] nextExpected; // by the delivering thread while a phase is open: of each connection
+    private final long[] nextExpected; // per connection; written by the delivering thread during a phase
     private final long deadlineNs;
-    private long[] seen = new long[FIRST_WORDS];
+    private long[] receivedBits = new long[INITIAL_BITSET_WORDS];
 
-    private volatile boolean isOpen; // by the thread that opens and closes
+    private volatile boolean isOpen; // written by the thread that opens and closes phases
 
-    // Written by the delivering thread while a phase is open, between phases by the other one.
-    private long answered;
+    // Written by the delivering thread during a phase, and by the opening thread between phases.
+    private long responseCount;
     long late;
     long duplicated;
     long reordered;
     long corrupt;
 
     /**
-     * Creates a ledger.
+     * Creates a tracker.
      *
-     * @param sender the one whose messages are answered.
-     * @param stride of so many messages in a row this ledger sees one: 1 if it sees all.
-     * @param connections over so many connections the messages go in turn: what overtakes on another one is not reordered.
+     * @param sender the sender of the messages.
+     * @param stride the tracker sees one of this many consecutive messages; 1 if it sees all.
+     * @param connections the number of round-robin connections; reordering is detected per connection.
      */
     public ResponseTracker(final PacedSender sender, final int stride, final int connections) {
-        this.departures = sender.departures;
+        this.sendTimestamps = sender.sendTimestamps;
         this.messageLog = sender.messageLog;
         this.deadlineNs = sender.deadlineNs;
         this.stride = stride;
@@ -62,24 +62,24 @@ public final class ResponseTracker {
     }
 
     /**
-     * Makes room for a phase, so that nothing is allocated during it.
+     * Preallocates the state for a phase, so that the phase does not allocate.
      *
-     * @param messages how many messages the phase may have, over all ledgers.
+     * @param messages the max number of messages over all trackers.
      */
     public void reserve(final long messages) {
         final long bits = messages / stride + 1;
         if (bits > MAX_MESSAGES) {
-            throw tooMany();
+            throw tooManyMessages();
         }
         final int words = (int) (bits >>> 6) + 1;
-        if (words > seen.length) {
-            seen = new long[words];
+        if (words > receivedBits.length) {
+            receivedBits = new long[words];
         }
     }
 
-    /** Starts a phase with nothing seen. Allocates nothing. */
+    /** Resets the tracker and starts a phase. Does not allocate. */
     public void open() {
-        Arrays.fill(seen, 0);
+        Arrays.fill(receivedBits, 0);
         response.reset();
         service.reset();
         flight.reset();
@@ -89,122 +89,114 @@ public final class ResponseTracker {
         reordered = 0;
         corrupt = 0;
         Arrays.fill(nextExpected, 0);
-        ANSWERED.setRelease(this, 0L);
+        RESPONSE_COUNT.setRelease(this, 0L);
         isOpen = true;
     }
 
-    /** Ends a phase: what comes from now on is not recorded. */
+    /** Ends the phase; later responses are not recorded. */
     public void close() {
         isOpen = false;
     }
 
-    /**
-     * Whether answers are recorded.
-     *
-     * @return true between open and close.
-     */
+    /** Returns whether a phase is open, so that responses are recorded. */
     public boolean isOpen() {
         return isOpen;
     }
 
     /**
-     * An answer of this phase has come. By the delivering thread; the hot path.
+     * Records a response of this phase. Called on the delivering thread's hot path.
      *
-     * @param sequence which message it answers, as the answer says.
-     * @param dueNs when that message was due, as the answer says.
-     * @param nowNs the time, of the sender's clock.
+     * @param sequence the sequence number in the response.
+     * @param intendedNs the intended send time in the response.
+     * @param nowNs the current time on the sender's clock.
      */
-    public void onAnswer(final long sequence, final long dueNs, final long nowNs) {
-        if (sequence < 0 || sequence >= departures.next()) {
+    public void onResponse(final long sequence, final long intendedNs, final long nowNs) {
+        if (sequence < 0 || sequence >= sendTimestamps.next()) {
             corrupt++; // never sent
             return;
         }
-        final long sentDueNs = departures.dueNs(sequence);
-        final long startedNs = departures.startedNs(sequence);
-        final long handedOverNs = departures.handedOverNs(sequence);
-        final boolean isKnown = departures.isKnown(sequence);
-        if (isKnown && sentDueNs != dueNs) {
+        final long sentIntendedNs = sendTimestamps.intendedNs(sequence);
+        final long sendStartNs = sendTimestamps.sendStartNs(sequence);
+        final long sendEndNs = sendTimestamps.sendEndNs(sequence);
+        final boolean hasTimestamps = sendTimestamps.isValid(sequence);
+        if (hasTimestamps && sentIntendedNs != intendedNs) {
             corrupt++;
             return;
         }
-        if (!isFirst(stride == 1 ? sequence : sequence / stride)) {
+        if (!markReceived(stride == 1 ? sequence : sequence / stride)) {
             duplicated++;
             return;
         }
         checkOrder(sequence);
-        record(dueNs, nowNs);
+        record(intendedNs, nowNs);
         messageLog.onResponse(sequence, nowNs);
-        if (isKnown) {
-            recordParts(startedNs, handedOverNs, nowNs);
+        if (hasTimestamps) {
+            recordServiceAndFlight(sendStartNs, sendEndNs, nowNs);
         }
-        ANSWERED.setRelease(this, answered + 1);
+        RESPONSE_COUNT.setRelease(this, responseCount + 1);
     }
 
-    /** An answer came whose length, header or content is wrong. By the delivering thread. */
+    /** Counts a response with a wrong length, header or content. Called on the delivering thread. */
     public void onCorrupt() {
         if (isOpen) {
             corrupt++;
         }
     }
 
-    /**
-     * How many messages were answered so far, on time or late. By any thread.
-     *
-     * @return a count.
-     */
-    public long answered() {
-        return (long) ANSWERED.getAcquire(this);
+    /** Returns the number of responses so far, on time or late. Thread-safe. */
+    public long responseCount() {
+        return (long) RESPONSE_COUNT.getAcquire(this);
     }
 
     /**
-     * In how many runs of consecutive messages, of those that this ledger knows, no answer came. Once closed.
+     * Returns the number of runs of consecutive messages without a response. Call it after {@link #close()}.
      *
-     * @param accepted how many messages were sent, over all ledgers.
+     * @param accepted the number of messages sent over all trackers.
      */
     long missingRuns(final long accepted) {
         final long messages = accepted / stride;
         long runs = 0;
-        long wasSeen = 1; // before the first message
+        long previousBit = 1; // before the first message
         for (long first = 0; first < messages; first += Long.SIZE) {
             final int word = (int) (first >>> 6);
-            final long known = word < seen.length ? seen[word] : 0;
+            final long wordBits = word < receivedBits.length ? receivedBits[word] : 0;
             final long inPhase = messages - first >= Long.SIZE ? -1L : (1L << (messages - first)) - 1;
-            runs += Long.bitCount(~known & (known << 1 | wasSeen) & inPhase);
-            wasSeen = known >>> (Long.SIZE - 1);
+            runs += Long.bitCount(~wordBits & (wordBits << 1 | previousBit) & inPhase);
+            previousBit = wordBits >>> (Long.SIZE - 1);
         }
         return runs;
     }
 
-    private boolean isFirst(final long index) {
+    private boolean markReceived(final long index) {
         final int word = (int) (index >>> 6);
-        if (word >= seen.length) {
+        if (word >= receivedBits.length) {
             grow(word);
         }
-        final long[] words = seen;
-        final long known = words[word];
+        final long[] words = receivedBits;
+        final long wordBits = words[word];
         final long bit = 1L << index;
-        words[word] = known | bit;
-        return (known & bit) == 0;
+        words[word] = wordBits | bit;
+        return (wordBits & bit) == 0;
     }
 
-    private void record(final long dueNs, final long nowNs) {
-        final long responseNs = nowNs - dueNs;
+    private void record(final long intendedNs, final long nowNs) {
+        final long responseNs = nowNs - intendedNs;
         if (nextExpected.length == 1) {
             response.record(responseNs);
         } else {
-            response.recordAmong(dueNs, nowNs);
+            response.recordConcurrent(intendedNs, nowNs);
         }
         if (responseNs > deadlineNs) {
             late++;
         }
-        slowest.record(responseNs, dueNs);
+        slowest.record(responseNs, intendedNs);
     }
 
-    /** Not of a message so long ago that when it was sent is forgotten. */
-    private void recordParts(final long startedNs, final long handedOverNs, final long nowNs) {
-        service.record(nowNs - startedNs);
-        // Answered before its send returned: then no time passed in flight alone.
-        flight.record(handedOverNs == Departures.NOT_YET ? 0 : nowNs - handedOverNs);
+    /** Records the service and flight times; requires that the send timestamps are still in the ring. */
+    private void recordServiceAndFlight(final long sendStartNs, final long sendEndNs, final long nowNs) {
+        service.record(nowNs - sendStartNs);
+        // If the response arrived before the send returned, the flight time is zero.
+        flight.record(sendEndNs == SendTimestampRing.PENDING ? 0 : nowNs - sendEndNs);
     }
 
     private void checkOrder(final long sequence) {
@@ -218,13 +210,13 @@ public final class ResponseTracker {
 
     private void grow(final int word) {
         if (word >= MAX_MESSAGES >>> 6) {
-            throw tooMany();
+            throw tooManyMessages();
         }
-        seen = Arrays.copyOf(seen, Math.max(word + 1, 2 * seen.length));
+        receivedBits = Arrays.copyOf(receivedBits, Math.max(word + 1, 2 * receivedBits.length));
     }
 
-    private static TransportException tooMany() {
+    private static TransportException tooManyMessages() {
         return TransportException.badRequest("an iteration may have at most " + MAX_MESSAGES
-                + " messages on a connection: make it shorter (-r), or the rate lower");
+                + " messages per connection: reduce the iteration time (-r) or the rate");
     }
 }

@@ -1,4 +1,4 @@
-/** How load leaves and what answers it: the closed loop, the credited one-way stream, and the responder at the far end. */
+/** Single-threaded load generators: the closed loop, the open loop and the credit-based one-way stream. */
 @NullMarked
 package io.fizeau.bench.fork.load;
 

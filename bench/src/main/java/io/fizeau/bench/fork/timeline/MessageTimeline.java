@@ -1,8 +1,8 @@
 package io.fizeau.bench.fork.timeline;
 
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.trace.Trace;
-import io.fizeau.transports.datagram.trace.TraceHeader;
+import io.fizeau.transports.datagram.trace.TraceRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What happened to one message, step by step. Immutable.
+ * The trace events of one message. Immutable.
  *
- * @param steps in the order of time; if the two ends have not the same clock, first the sender's and then the receiver's.
- * @param ending how long it took and why, in a sentence or two.
+ * @param steps the events in time order; without a common clock, the sender's precede the receiver's.
+ * @param summary a summary of the latency and its causes.
  */
-public record MessageTimeline(List<Step> steps, String ending) {
+public record MessageTimeline(List<TimelineEvent> steps, String summary) {
     private static final String LEADER = "leader";
 
     /** Copies the list. */
@@ -26,160 +26,152 @@ public record MessageTimeline(List<Step> steps, String ending) {
     }
 
     /**
-     * Tells it.
+     * Builds the timeline of a message.
      *
-     * @param way the direction it took.
-     * @return the story.
+     * @param direction the trace of the message's direction.
      */
-    public static MessageTimeline of(final TracedWay way, final TracedWay.Message message) {
-        return new MessageTimeline(steps(way, message), TimelineSummary.of(way, message));
+    public static MessageTimeline of(final TracedDirection direction, final TracedMessage message) {
+        return new MessageTimeline(steps(direction, message), TimelineSummary.of(direction, message));
     }
 
-    private static List<Step> steps(final TracedWay way, final TracedWay.Message message) {
-        final List<Step> steps = new ArrayList<>();
-        final Trace sender = way.sender;
-        final String here = end(sender);
+    private static List<TimelineEvent> steps(final TracedDirection direction, final TracedMessage message) {
+        final List<TimelineEvent> steps = new ArrayList<>();
+        final Trace sender = direction.sender;
+        final String senderSide = side(sender);
         for (int i = 0; i < sender.size(); i++) {
-            final String text = sent(way, message, i);
+            final String text = describeSenderEvent(direction, message, i);
             if (!text.isEmpty()) {
-                steps.add(new Step(sender.nowNs(i) - message.acceptedNs(), here, text));
+                steps.add(new TimelineEvent(sender.timestampNs(i) - message.acceptedNs(), senderSide, text));
             }
         }
-        way.receiver.ifPresent(receiver -> steps.addAll(received(way, message, receiver)));
-        if (way.isComparable) {
-            steps.sort(Comparator.comparingLong(Step::ns));
+        direction.receiver.ifPresent(receiver -> steps.addAll(receiverEvents(direction, message, receiver)));
+        if (direction.hasCommonClock) {
+            steps.sort(Comparator.comparingLong(TimelineEvent::ns));
         }
         return steps;
     }
 
-    private static List<Step> received(final TracedWay way, final TracedWay.Message message, final Trace receiver) {
-        final List<Step> steps = new ArrayList<>();
-        long beganNs = message.acceptedNs();
+    private static List<TimelineEvent> receiverEvents(
+            final TracedDirection direction, final TracedMessage message, final Trace receiver) {
+        final List<TimelineEvent> steps = new ArrayList<>();
+        long originNs = message.acceptedNs();
         for (int i = 0; i < receiver.size(); i++) {
-            final String text = received(message, receiver, i);
+            final String text = describeReceiverEvent(message, receiver, i);
             if (!text.isEmpty()) {
-                if (steps.isEmpty() && !way.isComparable) {
-                    beganNs = receiver.nowNs(i);
+                if (steps.isEmpty() && !direction.hasCommonClock) {
+                    originNs = receiver.timestampNs(i);
                 }
-                final boolean isByLeader = receiver.header().isOfGroup() && receiver.event(i) == Event.DELIVERED;
-                steps.add(new Step(receiver.nowNs(i) - beganNs, isByLeader ? LEADER : end(receiver), text));
+                final boolean isByLeader =
+                        receiver.header().isCluster() && receiver.event(i) == DatagramTraceEvent.DELIVERED;
+                steps.add(new TimelineEvent(
+                        receiver.timestampNs(i) - originNs, isByLeader ? LEADER : side(receiver), text));
             }
         }
         return steps;
     }
 
-    private static String end(final Trace trace) {
-        if (trace.header().isOfGroup()) {
-            return trace.header().role() == TraceHeader.Role.CLIENT ? LEADER : "member";
+    private static String side(final Trace trace) {
+        if (trace.header().isCluster()) {
+            return trace.header().role() == TraceRole.CLIENT ? LEADER : "node";
         }
         return trace.header().role().name().toLowerCase(Locale.ROOT);
     }
 
-    private static String sent(final TracedWay way, final TracedWay.Message message, final int place) {
-        final Trace trace = way.sender;
-        final Event event = trace.event(place);
-        if (event == Event.ACCEPTED) {
-            return trace.number(place) == message.index() ? accepted(trace, message) : "";
+    private static String describeSenderEvent(
+            final TracedDirection direction, final TracedMessage message, final int index) {
+        final Trace trace = direction.sender;
+        final DatagramTraceEvent event = trace.event(index);
+        if (event == DatagramTraceEvent.ACCEPTED) {
+            return trace.number(index) == message.index() ? accepted(trace, message) : "";
         }
-        if (!message.has(trace.sequence(place))) {
+        if (!message.containsSegment(trace.sequence(index))) {
             return "";
         }
-        final String piece = piece(trace, message, trace.sequence(place));
-        final String fate = way.isDropped(place) ? ", which was dropped on the way" : "";
+        final String segment = segment(trace, message, trace.sequence(index));
+        final String dropSuffix = direction.isDropped(index) ? " (dropped in transit)" : "";
         return switch (event) {
-            case SENT -> "sent " + piece + ", " + trace.length(place) + " bytes" + fate;
-            case RESENT -> "sent " + piece + " again" + fate;
-            case LOST -> "took " + piece + " for lost";
-            case TIMEOUT ->
-                "waited in vain for an acknowledgement: time-out " + Math.max(1, trace.length(place)) + " in a row";
-            case ACKNOWLEDGED -> "learned that " + piece + " has come";
+            case SENT -> "sent " + segment + ", " + trace.length(index) + " bytes" + dropSuffix;
+            case RETRANSMITTED -> "retransmitted " + segment + dropSuffix;
+            case LOST -> "declared " + segment + " lost";
+            case TIMEOUT -> "RTO expired, " + Math.max(1, trace.length(index)) + " in a row";
+            case ACKNOWLEDGED -> "received ACK for " + segment;
             default -> "";
         };
     }
 
-    private static String received(final TracedWay.Message message, final Trace trace, final int place) {
-        final Event event = trace.event(place);
-        if (event == Event.DELIVERED) {
-            final String delivered =
-                    trace.header().isOfGroup() ? "committed it, because a majority has it" : "delivered";
-            return trace.number(place) == message.index() ? delivered : "";
+    private static String describeReceiverEvent(final TracedMessage message, final Trace trace, final int index) {
+        final DatagramTraceEvent event = trace.event(index);
+        if (event == DatagramTraceEvent.DELIVERED) {
+            final String delivered = trace.header().isCluster() ? "committed by a quorum" : "delivered";
+            return trace.number(index) == message.index() ? delivered : "";
         }
-        if (event == Event.REQUESTED) {
-            final long from = trace.sequence(place);
-            final long to = from + Math.max(1, trace.length(place)) - 1;
-            return from <= message.lastPiece() && to >= message.firstPiece()
-                    ? "asked for "
+        if (event == DatagramTraceEvent.NAK_SENT) {
+            final long from = trace.sequence(index);
+            final long to = from + Math.max(1, trace.length(index)) - 1;
+            return from <= message.lastSegment() && to >= message.firstSegment()
+                    ? "sent NAK for "
                             + (to == from
                                     ? "datagram " + ordinal(message, from)
-                                    : trace.length(place) + " datagrams from " + ordinal(message, from) + " on")
+                                    : trace.length(index) + " datagrams from " + ordinal(message, from) + " on")
                     : "";
         }
-        if (!message.has(trace.sequence(place))) {
+        if (!message.containsSegment(trace.sequence(index))) {
             return "";
         }
-        final String piece = piece(trace, message, trace.sequence(place));
+        final String segment = segment(trace, message, trace.sequence(index));
         return switch (event) {
-            case RECEIVED -> "received " + piece;
-            case DUPLICATE -> "received " + piece + " once more";
-            case DISCARDED -> "threw " + piece + " away: one before it was missing";
-            case RESTORED -> "restored " + piece + " from redundancy";
+            case RECEIVED -> "received " + segment;
+            case DUPLICATE -> "received duplicate of " + segment;
+            case DISCARDED -> "discarded out-of-order " + segment;
+            case RECOVERED -> "recovered " + segment + " by FEC";
             default -> "";
         };
     }
 
-    private static String piece(final Trace trace, final TracedWay.Message message, final long piece) {
-        return trace.header().isOfGroup()
-                ? "the copy for member " + (piece - message.firstPiece())
-                : "datagram " + ordinal(message, piece);
+    private static String segment(final Trace trace, final TracedMessage message, final long segment) {
+        return trace.header().isCluster()
+                ? "the copy for node " + (segment - message.firstSegment())
+                : "datagram " + ordinal(message, segment);
     }
 
-    private static String accepted(final Trace trace, final TracedWay.Message message) {
-        if (trace.header().isOfGroup()) {
-            return "accepted it from the client";
+    private static String accepted(final Trace trace, final TracedMessage message) {
+        if (trace.header().isCluster()) {
+            return "accepted from the client";
         }
-        final long count = message.lastPiece() - message.firstPiece() + 1;
-        return "accepted, to leave in " + (count == 1 ? "one datagram" : count + " datagrams");
+        final long count = message.lastSegment() - message.firstSegment() + 1;
+        return "accepted as " + (count == 1 ? "one datagram" : count + " datagrams");
     }
 
-    /** A message's first datagram is its number 1. */
-    static long ordinal(final TracedWay.Message message, final long piece) {
-        return piece - message.firstPiece() + 1;
+    /** Returns the 1-based position of a datagram within its message. */
+    static long ordinal(final TracedMessage message, final long segment) {
+        return segment - message.firstSegment() + 1;
     }
 
-    /**
-     * One line of a message's story.
-     *
-     * @param ns since the message was accepted; of an end with another clock, since its first step.
-     * @param end {@code client} or {@code server}.
-     * @param text what happened.
-     */
-    public record Step(long ns, String end, String text) {}
-
-    /** Puts the sum of a message's story into words. Stateless. */
+    /** Formats the summary of a timeline. */
     private static final class TimelineSummary {
         private static final double NS_PER_MS = 1e6;
-        /** Waiting that is worth a word: as much as 1/20 of the whole. */
-        private static final int SHARE_WORTH_A_WORD = 20;
+        /** A wait is reported if it exceeds the total latency divided by this. */
+        private static final int MIN_WAIT_DIVISOR = 20;
 
         private TimelineSummary() {}
 
-        static String of(final TracedWay way, final TracedWay.Message message) {
+        static String of(final TracedDirection direction, final TracedMessage message) {
             final StringBuilder text = new StringBuilder();
-            final OptionalLong took = way.tookNs(message);
-            if (took.isPresent()) {
-                text.append("took ").append(ms(took.getAsLong())).append(" ms");
-            } else if (way.deliveredNs(message).isPresent()) {
-                text.append("was delivered; the two ends have not the same clock, so how long it took cannot be told");
+            final OptionalLong latencyNs = direction.latencyNs(message);
+            if (latencyNs.isPresent()) {
+                text.append("took ").append(ms(latencyNs.getAsLong())).append(" ms");
+            } else if (direction.deliveredNs(message).isPresent()) {
+                text.append("was delivered, with unknown latency because client and server have no common clock");
             } else {
                 text.append(
-                        way.receiver.isPresent()
-                                ? "was not delivered, as far as the traces go"
+                        direction.receiver.isPresent()
+                                ? "was not delivered before the traces end"
                                 : "may or may not have been delivered (the receiver has no trace)");
             }
-            final Facts facts = new Facts(way, message);
-            text.append(": ").append(facts.loss());
-            if (took.isPresent()) {
-                text.append(facts.waits(took.getAsLong()));
+            final EventCounts counts = new EventCounts(direction, message);
+            text.append(": ").append(counts.describeLoss());
+            if (latencyNs.isPresent()) {
+                text.append(counts.describeWaits(latencyNs.getAsLong()));
             }
             return text.append('.').toString();
         }
@@ -188,71 +180,72 @@ public record MessageTimeline(List<Step> steps, String ending) {
             return String.format(Locale.ROOT, ns < NS_PER_MS ? "%.3f" : "%.1f", ns / NS_PER_MS);
         }
 
-        private static String count(final long count, final String one) {
-            return count == 1 ? "one " + one : count + " " + one + "s";
+        private static String count(final long count, final String singular) {
+            return count == 1 ? "one " + singular : count + " " + singular + "s";
         }
 
-        /** What is counted of a message's two traces. */
-        private static final class Facts {
-            private final TracedWay way;
-            private final TracedWay.Message message;
+        /** The event counts of a message in both traces. */
+        private static final class EventCounts {
+            private final TracedDirection direction;
+            private final TracedMessage message;
             private int dropped;
-            private int resent;
-            private int restored;
-            private int requests;
+            private int retransmitted;
+            private int recovered;
+            private int naks;
             private int timeouts;
-            private int taken; // for lost
-            private int later; // acknowledged when the first one was taken for lost
+            private int declaredLost;
+            private int laterAcks; // later datagrams acknowledged before the first loss was declared
             private long firstSentNs;
-            private long firstSentAgainAfterNs = -1;
+            private long firstRetransmitDelayNs = -1;
             private long lastReceivedNs = Long.MIN_VALUE;
 
-            Facts(final TracedWay way, final TracedWay.Message message) {
-                this.way = way;
+            EventCounts(final TracedDirection direction, final TracedMessage message) {
+                this.direction = direction;
                 this.message = message;
                 readSender();
-                way.receiver.ifPresent(this::readReceiver);
+                direction.receiver.ifPresent(this::readReceiver);
             }
 
             private boolean isOfGroup() {
-                return way.sender.header().isOfGroup();
+                return direction.sender.header().isCluster();
             }
 
             private void readSender() {
-                final Trace trace = way.sender;
+                final Trace trace = direction.sender;
                 final Map<Long, Long> sentNs = new HashMap<>();
-                int acknowledgedBehind = 0;
+                int laterAckCount = 0;
                 firstSentNs = Long.MAX_VALUE;
                 for (int i = 0; i < trace.size(); i++) {
-                    final long piece = trace.sequence(i);
-                    final Event event = trace.event(i);
-                    if (event == Event.ACKNOWLEDGED && piece > message.lastPiece()) {
-                        acknowledgedBehind++;
+                    final long segment = trace.sequence(i);
+                    final DatagramTraceEvent event = trace.event(i);
+                    if (event == DatagramTraceEvent.ACKNOWLEDGED && segment > message.lastSegment()) {
+                        laterAckCount++;
                     }
-                    if (!message.has(piece)) {
+                    if (!message.containsSegment(segment)) {
                         continue;
                     }
                     switch (event) {
                         case SENT -> {
-                            firstSentNs = Math.min(firstSentNs, trace.nowNs(i));
-                            sentNs.putIfAbsent(piece, trace.nowNs(i));
+                            firstSentNs = Math.min(firstSentNs, trace.timestampNs(i));
+                            sentNs.putIfAbsent(segment, trace.timestampNs(i));
                         }
-                        case RESENT -> {
-                            resent++;
-                            if (firstSentAgainAfterNs < 0 && sentNs.containsKey(piece)) {
-                                firstSentAgainAfterNs = trace.nowNs(i) - sentNs.get(piece);
+                        case RETRANSMITTED -> {
+                            retransmitted++;
+                            if (firstRetransmitDelayNs < 0 && sentNs.containsKey(segment)) {
+                                firstRetransmitDelayNs = trace.timestampNs(i) - sentNs.get(segment);
                             }
                         }
                         case LOST -> {
-                            if (taken == 0) {
-                                later = acknowledgedBehind;
+                            if (declaredLost == 0) {
+                                laterAcks = laterAckCount;
                             }
-                            taken++;
+                            declaredLost++;
                         }
                         case TIMEOUT -> timeouts++;
                         default -> {}
                     }
-                    if ((event == Event.SENT || event == Event.RESENT) && way.isDropped(i)) {
+                    if ((event == DatagramTraceEvent.SENT || event == DatagramTraceEvent.RETRANSMITTED)
+                            && direction.isDropped(i)) {
                         dropped++;
                     }
                 }
@@ -260,81 +253,85 @@ public record MessageTimeline(List<Step> steps, String ending) {
 
             private void readReceiver(final Trace trace) {
                 for (int i = 0; i < trace.size(); i++) {
-                    final long piece = trace.sequence(i);
+                    final long segment = trace.sequence(i);
                     switch (trace.event(i)) {
-                        case REQUESTED -> {
-                            if (piece <= message.lastPiece()
-                                    && piece + Math.max(1, trace.length(i)) > message.firstPiece()) {
-                                requests++;
+                        case NAK_SENT -> {
+                            if (segment <= message.lastSegment()
+                                    && segment + Math.max(1, trace.length(i)) > message.firstSegment()) {
+                                naks++;
                             }
                         }
-                        case RESTORED -> restored += message.has(piece) ? 1 : 0;
+                        case RECOVERED -> recovered += message.containsSegment(segment) ? 1 : 0;
                         default -> {}
                     }
-                    if (message.has(piece) && (trace.event(i) == Event.RECEIVED || trace.event(i) == Event.RESTORED)) {
-                        lastReceivedNs = Math.max(lastReceivedNs, trace.nowNs(i));
+                    if (message.containsSegment(segment)
+                            && (trace.event(i) == DatagramTraceEvent.RECEIVED
+                                    || trace.event(i) == DatagramTraceEvent.RECOVERED)) {
+                        lastReceivedNs = Math.max(lastReceivedNs, trace.timestampNs(i));
                     }
                 }
             }
 
-            String loss() {
-                if (dropped == 0 && taken == 0 && resent == 0 && restored == 0) {
-                    return "nothing of it was lost or sent again";
+            String describeLoss() {
+                if (dropped == 0 && declaredLost == 0 && retransmitted == 0 && recovered == 0) {
+                    return "no loss or retransmission";
                 }
-                if (dropped == 0 && restored == 0 && way.isComparable) {
-                    return spurious();
+                if (dropped == 0 && recovered == 0 && direction.hasCommonClock) {
+                    return describeSpuriousLoss();
                 }
                 final StringBuilder text = new StringBuilder();
-                final String what = isOfGroup() ? "packet" : "datagram";
+                final String unit = isOfGroup() ? "packet" : "datagram";
                 if (dropped > 0) {
-                    text.append(count(dropped, what)).append(dropped == 1 ? " was lost" : " were lost");
-                } else if (restored > 0) {
-                    text.append(count(restored, what)).append(" did not come");
+                    text.append(count(dropped, unit)).append(dropped == 1 ? " was lost" : " were lost");
+                } else if (recovered > 0) {
+                    text.append(count(recovered, unit)).append(" did not arrive");
                 } else {
-                    text.append(count(Math.max(taken, 1), what)).append(" was taken for lost");
+                    text.append(count(Math.max(declaredLost, 1), unit)).append(" declared lost");
                 }
-                if (restored > 0) {
-                    text.append(", redundancy restored ").append(restored == 1 ? "it" : Integer.toString(restored));
+                if (recovered > 0) {
+                    text.append(", FEC recovered ").append(recovered == 1 ? "it" : Integer.toString(recovered));
                 }
-                if (requests > 0) {
-                    text.append(", the receiver asked for it").append(requests == 1 ? "" : " " + requests + " times");
+                if (naks > 0) {
+                    text.append(", NAKed by the receiver").append(naks == 1 ? "" : " " + naks + " times");
                 } else if (timeouts > 0) {
-                    text.append(", ").append(count(timeouts, "time-out")).append(" showed it");
-                } else if (taken > 0 && later > 0) {
-                    text.append(", ").append(count(later, "later one")).append(" showed it");
+                    text.append(", detected by ").append(count(timeouts, "RTO"));
+                } else if (declaredLost > 0 && laterAcks > 0) {
+                    text.append(", detected by ").append(count(laterAcks, "later ACK"));
                 }
-                if (resent > 0) {
-                    text.append(", it was sent again");
-                    if (firstSentAgainAfterNs >= 0) {
-                        text.append(" after ").append(ms(firstSentAgainAfterNs)).append(" ms");
+                if (retransmitted > 0) {
+                    text.append(", retransmitted");
+                    if (firstRetransmitDelayNs >= 0) {
+                        text.append(" after ")
+                                .append(ms(firstRetransmitDelayNs))
+                                .append(" ms");
                     }
                 }
                 return text.toString();
             }
 
-            private String spurious() {
-                final StringBuilder text = new StringBuilder("nothing of it was lost");
+            private String describeSpuriousLoss() {
+                final StringBuilder text = new StringBuilder("no loss");
                 if (timeouts > 0) {
-                    text.append(", but a time-out passed before the sender learned that it had come");
-                } else if (taken > 0) {
-                    text.append(", but later ones were acknowledged before it");
+                    text.append(", but the RTO expired before the ACK arrived");
+                } else if (declaredLost > 0) {
+                    text.append(", but later datagrams were acknowledged first");
                 }
-                if (resent > 0) {
-                    text.append(", and it was sent again for nothing");
+                if (retransmitted > 0) {
+                    text.append(", causing a spurious retransmission");
                 }
-                return firstSentAgainAfterNs < 0
+                return firstRetransmitDelayNs < 0
                         ? text.toString()
-                        : text.append(", after ")
-                                .append(ms(firstSentAgainAfterNs))
+                        : text.append(" after ")
+                                .append(ms(firstRetransmitDelayNs))
                                 .append(" ms")
                                 .toString();
             }
 
-            /** What the commit waited for longest. */
-            private String longestStep() {
-                final List<Step> steps = steps(way, message);
-                final long deliveredNs = way.deliveredNs(message).orElseThrow() - message.acceptedNs();
-                Step longest = steps.get(0);
+            /** Describes the longest gap between two events before the commit. */
+            private String describeLongestGap() {
+                final List<TimelineEvent> steps = steps(direction, message);
+                final long deliveredNs = direction.deliveredNs(message).orElseThrow() - message.acceptedNs();
+                TimelineEvent longest = steps.get(0);
                 long longestNs = 0;
                 for (int i = 1; i < steps.size() && steps.get(i).ns() <= deliveredNs; i++) {
                     final long gapNs = steps.get(i).ns() - steps.get(i - 1).ns();
@@ -343,23 +340,27 @@ public record MessageTimeline(List<Step> steps, String ending) {
                         longest = steps.get(i);
                     }
                 }
-                return "; the longest step took " + ms(longestNs) + " ms, until the " + longest.end() + " "
+                return "; the longest step took " + ms(longestNs) + " ms, until the " + longest.side() + " "
                         + longest.text();
             }
 
-            String waits(final long tookNs) {
+            String describeWaits(final long totalNs) {
                 if (isOfGroup()) {
-                    return longestStep();
+                    return describeLongestGap();
                 }
                 final StringBuilder text = new StringBuilder();
-                final long toSendNs = firstSentNs == Long.MAX_VALUE ? 0 : firstSentNs - message.acceptedNs();
-                if (toSendNs > tookNs / SHARE_WORTH_A_WORD) {
-                    text.append("; before that it waited ").append(ms(toSendNs)).append(" ms to be sent");
+                final long sendQueueNs = firstSentNs == Long.MAX_VALUE ? 0 : firstSentNs - message.acceptedNs();
+                if (sendQueueNs > totalNs / MIN_WAIT_DIVISOR) {
+                    text.append("; queued at the sender for ")
+                            .append(ms(sendQueueNs))
+                            .append(" ms");
                 }
-                final long deliveredNs = way.deliveredNs(message).orElse(lastReceivedNs);
-                final long behindNs = lastReceivedNs == Long.MIN_VALUE ? 0 : deliveredNs - lastReceivedNs;
-                if (behindNs > tookNs / SHARE_WORTH_A_WORD) {
-                    text.append("; once there it waited ").append(ms(behindNs)).append(" ms for what came before it");
+                final long deliveredNs = direction.deliveredNs(message).orElse(lastReceivedNs);
+                final long blockedNs = lastReceivedNs == Long.MIN_VALUE ? 0 : deliveredNs - lastReceivedNs;
+                if (blockedNs > totalNs / MIN_WAIT_DIVISOR) {
+                    text.append("; head-of-line blocked for ")
+                            .append(ms(blockedNs))
+                            .append(" ms");
                 }
                 return text.toString();
             }

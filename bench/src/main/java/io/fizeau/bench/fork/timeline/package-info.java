@@ -1,4 +1,4 @@
-/** What the traces of a connection's two ends tell of its messages: which were hit by a loss, how long each took, and why. */
+/** Per-message analysis of a connection's client and server traces: latency, loss and recovery. */
 @NullMarked
 package io.fizeau.bench.fork.timeline;
 

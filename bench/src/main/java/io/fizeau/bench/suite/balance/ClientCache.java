@@ -8,70 +8,70 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
- * A cache in the client, for values that change at the servers. Keys follow Zipf's law: the k-th most frequent one comes with a frequency of
- * 1/k^s. Used by one thread.
+ * A client-side cache of values that change at the servers. Keys are Zipf-distributed: the k-th most popular key has a
+ * frequency proportional to 1/k^s. Not thread-safe.
  */
 public final class ClientCache {
-    /** Of an entry in Caffeine, with key and value. */
+    /** The footprint of a Caffeine entry, including key and value. */
     private static final long ENTRY_BYTES = 150;
 
-    private static final int MOST_OPEN = 1 << 17;
+    private static final int MAX_OUTSTANDING = 1 << 17;
 
     private final Cache<Integer, Long> entries;
-    private final double[] upTo; // the share of all requests for the keys up to each
-    private final long changeNs;
+    private final double[] cdf; // cumulative probability by key
+    private final long updateIntervalNs;
     private final SplittableRandom random;
-    private final int[] expected = new int[MOST_OPEN]; // the key, by request
+    private final int[] keysByRequest = new int[MAX_OUTSTANDING];
     private long hits;
     private long staleHits;
     private long requests;
 
     /**
-     * Makes an empty one.
+     * Creates an empty cache.
      *
-     * @param keys how many there are.
-     * @param zipf the exponent s, 0 for keys that are equally frequent.
-     * @param size how many entries the cache holds.
-     * @param expiry for how long an entry counts; zero for ever.
-     * @param change how often a value changes at the servers; zero for never.
-     * @param seed the same keys for the same seed.
-     * @throws TransportException if there is no memory for so many.
+     * @param keys the number of keys.
+     * @param zipfExponent the exponent s; 0 is uniform.
+     * @param capacity the max number of entries.
+     * @param ttl the TTL of an entry; zero disables expiry.
+     * @param updateInterval the interval between updates of a value at the servers; zero disables updates.
+     * @param seed the seed of the key sequence.
+     * @throws TransportException if the cache would need more than half of the heap.
      */
     public ClientCache(
             final int keys,
-            final double zipf,
-            final int size,
-            final Duration expiry,
-            final Duration change,
+            final double zipfExponent,
+            final int capacity,
+            final Duration ttl,
+            final Duration updateInterval,
             final long seed) {
-        final long neededBytes = size * ENTRY_BYTES + keys * (long) Double.BYTES;
-        if (neededBytes > Runtime.getRuntime().maxMemory() / 2) {
-            throw TransportException.badRequest("a cache of " + size + " entries of " + keys + " keys needs about "
-                    + (neededBytes >> 20) + " MiB, more than half of the memory of this JVM: choose a smaller one");
+        final long requiredBytes = capacity * ENTRY_BYTES + keys * (long) Double.BYTES;
+        if (requiredBytes > Runtime.getRuntime().maxMemory() / 2) {
+            throw TransportException.badRequest("a cache of " + capacity + " entries of " + keys + " keys needs about "
+                    + (requiredBytes >> 20) + " MiB, more than half of the memory of this JVM: choose a smaller one");
         }
-        // Otherwise, another thread would evict, and the cache would be too large meanwhile.
+        // Evict synchronously. With asynchronous eviction, the cache would temporarily exceed its capacity.
         final Caffeine<Object, Object> builder =
-                Caffeine.newBuilder().maximumSize(size).executor(Runnable::run);
-        this.entries = (expiry.isZero() ? builder : builder.expireAfterWrite(expiry)).build();
-        this.upTo = new double[keys];
+                Caffeine.newBuilder().maximumSize(capacity).executor(Runnable::run);
+        this.entries = (ttl.isZero() ? builder : builder.expireAfterWrite(ttl)).build();
+        this.cdf = new double[keys];
         double sum = 0;
         for (int key = 0; key < keys; key++) {
-            sum += Math.pow(key + 1.0, -zipf);
-            upTo[key] = sum;
+            sum += Math.pow(key + 1.0, -zipfExponent);
+            cdf[key] = sum;
         }
         for (int key = 0; key < keys; key++) {
-            upTo[key] /= sum;
+            cdf[key] /= sum;
         }
-        this.changeNs = change.toNanos();
+        this.updateIntervalNs = updateInterval.toNanos();
         this.random = new SplittableRandom(seed);
     }
 
     int nextKey() {
-        final int found = Arrays.binarySearch(upTo, random.nextDouble());
-        return Math.min(upTo.length - 1, found < 0 ? -found - 1 : found);
+        final int found = Arrays.binarySearch(cdf, random.nextDouble());
+        return Math.min(cdf.length - 1, found < 0 ? -found - 1 : found);
     }
 
-    boolean has(final int key, final long nowNs) {
+    boolean lookUp(final int key, final long nowNs) {
         requests++;
         final Long version = entries.getIfPresent(key);
         if (version == null) {
@@ -82,34 +82,26 @@ public final class ClientCache {
         return true;
     }
 
-    void expect(final long request, final int key) {
-        expected[(int) request & MOST_OPEN - 1] = key;
+    void onRequest(final long request, final int key) {
+        keysByRequest[(int) request & MAX_OUTSTANDING - 1] = key;
     }
 
     void put(final long request, final long nowNs) {
-        final int key = expected[(int) request & MOST_OPEN - 1];
+        final int key = keysByRequest[(int) request & MAX_OUTSTANDING - 1];
         entries.put(key, version(key, nowNs));
     }
 
-    /** All values change as often, but not at once. */
+    /** Returns the key's current version. All keys change at the same interval, staggered in time. */
     private long version(final int key, final long nowNs) {
-        return changeNs == 0 ? 0 : (nowNs + key * (changeNs / upTo.length)) / changeNs;
+        return updateIntervalNs == 0 ? 0 : (nowNs + key * (updateIntervalNs / cdf.length)) / updateIntervalNs;
     }
 
-    /**
-     * What the cache did since the last call.
-     *
-     * @param hits the share of the requests that it answered.
-     * @param stale the share of these answers that were no longer true.
-     */
-    public record Shares(double hits, double stale) {}
-
-    /** {@return the shares, and begins to count anew} */
-    public Shares take() {
-        final Shares shares = new Shares((double) hits / requests, hits == 0 ? 0 : (double) staleHits / hits);
+    /** Returns the ratios since the previous call and resets the counters. */
+    public CacheRatios drainRatios() {
+        final CacheRatios ratios = new CacheRatios((double) hits / requests, hits == 0 ? 0 : (double) staleHits / hits);
         hits = 0;
         staleHits = 0;
         requests = 0;
-        return shares;
+        return ratios;
     }
 }

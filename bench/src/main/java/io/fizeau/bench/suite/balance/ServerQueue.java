@@ -3,100 +3,95 @@ package io.fizeau.bench.suite.balance;
 import java.util.Arrays;
 
 /**
- * A server that works on one request after the other, in the order of their arrival, and uses no processor for it: each ends at the later one
- * of its arrival and the end of the one before, plus its service time. So the queue is exact, however late somebody looks at it.
+ * A simulated single-server FIFO queue that uses no CPU for service. A request completes at max(arrival, previous
+ * completion) + service time, so the result is exact however late the queue is polled.
  *
- * <p>Used by one thread. It allocates only while it grows.
+ * <p>Not thread-safe. Allocates only when it grows.
  */
 final class ServerQueue {
-    /** What happens to requests. */
-    interface Events {
-        /** A server has begun with a tied request. */
-        void onBegun(long copy);
 
-        /** A request is done, since a time that has passed. */
-        void onDone(long copy, long doneNs);
-    }
+    private static final long CANCELLED = -1;
+    private static final int INITIAL_CAPACITY = 64;
 
-    private static final long NONE = -1;
-    private static final int FIRST_ROOM = 64;
-
-    private final Events events;
-    private long[] copies = new long[FIRST_ROOM]; // a tied one has the sign bit set
-    private long[] servicesNs = new long[FIRST_ROOM];
-    private long[] arrivalsNs = new long[FIRST_ROOM];
+    private final ServerQueueListener listener;
+    private long[] attemptIds = new long[INITIAL_CAPACITY]; // the sign bit marks tied requests
+    private long[] serviceTimesNs = new long[INITIAL_CAPACITY];
+    private long[] arrivalTimesNs = new long[INITIAL_CAPACITY];
     private int head;
     private int tail;
-    private boolean isBusy; // with the head
-    private long doneNs; // of the head, or of the last one
+    private boolean isBusy; // serving the head
+    private long completionNs; // of the head if busy, else of the previous request
 
-    ServerQueue(final Events events) {
-        this.events = events;
+    ServerQueue(final ServerQueueListener listener) {
+        this.listener = listener;
     }
 
-    void add(final long copy, final boolean isTied, final long serviceNs, final long nowNs) {
+    void add(final long attemptId, final boolean isTied, final long serviceNs, final long nowNs) {
         advance(nowNs);
-        final int mask = copies.length - 1;
-        copies[tail & mask] = isTied ? copy | Long.MIN_VALUE : copy;
-        servicesNs[tail & mask] = serviceNs;
-        arrivalsNs[tail & mask] = nowNs;
+        final int mask = attemptIds.length - 1;
+        attemptIds[tail & mask] = isTied ? attemptId | Long.MIN_VALUE : attemptId;
+        serviceTimesNs[tail & mask] = serviceNs;
+        arrivalTimesNs[tail & mask] = nowNs;
         tail++;
-        if (tail - head == copies.length) {
+        if (tail - head == attemptIds.length) {
             grow();
         }
         advance(nowNs);
     }
 
-    /** Ends a request that has not begun. Otherwise, nothing happens. {@return whether it was ended} */
-    boolean cancel(final long copy) {
+    /** Cancels a request unless it has started. Returns whether it was cancelled. */
+    boolean cancel(final long attemptId) {
         for (int i = isBusy ? head + 1 : head; i != tail; i++) {
-            if ((copies[i & copies.length - 1] & Long.MAX_VALUE) == copy) {
-                copies[i & copies.length - 1] = NONE;
+            if ((attemptIds[i & attemptIds.length - 1] & Long.MAX_VALUE) == attemptId) {
+                attemptIds[i & attemptIds.length - 1] = CANCELLED;
                 return true;
             }
         }
         return false;
     }
 
-    /** Begins and ends what is due. */
+    /** Starts and completes requests up to the given time. */
     void advance(final long nowNs) {
-        final int mask = copies.length - 1;
+        final int mask = attemptIds.length - 1;
         while (head != tail) {
-            final int at = head & mask;
+            final int slot = head & mask;
             if (!isBusy) {
-                if (copies[at] == NONE) {
+                if (attemptIds[slot] == CANCELLED) {
                     head++;
                     continue;
                 }
-                doneNs = Math.max(doneNs, arrivalsNs[at]) + servicesNs[at];
+                completionNs = Math.max(completionNs, arrivalTimesNs[slot]) + serviceTimesNs[slot];
                 isBusy = true;
-                if (copies[at] < 0) {
-                    events.onBegun(copies[at] & Long.MAX_VALUE);
+                if (attemptIds[slot] < 0) {
+                    listener.onStarted(attemptIds[slot] & Long.MAX_VALUE);
                 }
             }
-            if (doneNs > nowNs) {
+            if (completionNs > nowNs) {
                 return;
             }
             isBusy = false;
             head++;
-            events.onDone(copies[at] & Long.MAX_VALUE, doneNs);
+            listener.onCompleted(attemptIds[slot] & Long.MAX_VALUE, completionNs);
         }
     }
 
-    /** Forgets all requests. */
+    /** Discards all requests. */
     void clear() {
         head = tail;
         isBusy = false;
     }
 
     private void grow() {
-        final int length = copies.length;
-        copies = doubled(copies, length);
-        servicesNs = doubled(servicesNs, length);
-        arrivalsNs = doubled(arrivalsNs, length);
+        final int length = attemptIds.length;
+        attemptIds = doubled(attemptIds, length);
+        serviceTimesNs = doubled(serviceTimesNs, length);
+        arrivalTimesNs = doubled(arrivalTimesNs, length);
     }
 
-    /** Where an index lies in the larger array is either its old place or the same in the second half. */
+    /**
+     * Copies the values into both halves, because an index maps either to its old slot or to that slot plus the old
+     * length.
+     */
     private static long[] doubled(final long[] values, final int length) {
         final long[] larger = Arrays.copyOf(values, 2 * length);
         System.arraycopy(values, 0, larger, length, length);

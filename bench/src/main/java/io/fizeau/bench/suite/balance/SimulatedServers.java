@@ -1,8 +1,8 @@
 package io.fizeau.bench.suite.balance;
 
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -22,47 +22,48 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Servers that hold each request for its service time, and use no processor for it. All of them run on one thread, each behind a listener
- * of its own. Other threads may call the methods.
+ * Simulated servers that delay each request by its service time without using CPU. All run on one thread, each with its
+ * own listener. Thread-safe.
  */
-final class SimulatedServers implements Servers {
+final class SimulatedServers implements ServerPool {
 
     private final Map<String, String> notes = JvmNotes.of("server");
     private final Node node;
     private final List<Listener> listeners = new ArrayList<>();
-    private final List<Server> servers = new ArrayList<>();
-    private final Lines lines;
-    private final Ends ends;
+    private final List<SimulatedServer> servers = new ArrayList<>();
+    private final ServerChannels channels;
+    private final NodePoller poller;
     private final Thread thread;
-    private final LatencyRecorder answers = LatencyRecorder.ofValues(); // schedule lag; guarded by itself
-    private final LongArrayList duesNs = new LongArrayList(); // of answers in this turn of the thread; under answers
+    private final LatencyRecorder scheduleLag = LatencyRecorder.withoutEpisodes(); // guarded by itself
+    private final LongArrayList completionTimesNs =
+            new LongArrayList(); // of this duty cycle's responses; guarded by scheduleLag
     private volatile boolean isRunning = true;
 
     /**
-     * Opens and starts them.
+     * Opens and starts the servers.
      *
-     * @param bind gives a free address for each.
-     * @param slowness by server: how many times as long it works on a request.
+     * @param addressSupplier supplies a free address for each server.
+     * @param slowdowns each server's service time multiplier.
      */
     SimulatedServers(
             final ConfiguredTransport transport,
-            final Supplier<Address> bind,
-            final List<Double> slowness,
+            final Supplier<Address> addressSupplier,
+            final List<Double> slowdowns,
             final int messageBytes,
             final NodeContext context,
             final ThreadFactory threads) {
         notes.put("serverTransport", transport.spec().text());
-        this.lines = new Lines(slowness.size(), messageBytes);
+        this.channels = new ServerChannels(slowdowns.size(), messageBytes);
         this.node = transport.open(context);
-        this.ends = new Ends(transport, node, threads, true);
+        this.poller = new NodePoller(transport, node, threads, true);
         try {
-            for (int i = 0; i < slowness.size(); i++) {
-                final Server server = new Server(i, slowness.get(i));
+            for (int i = 0; i < slowdowns.size(); i++) {
+                final SimulatedServer server = new SimulatedServer(i, slowdowns.get(i));
                 servers.add(server);
-                listeners.add(node.listen(bind.get(), server));
+                listeners.add(node.listen(addressSupplier.get(), server));
             }
         } catch (final RuntimeException | Error e) {
-            ends.close();
+            poller.close();
             node.close();
             throw e;
         }
@@ -81,37 +82,37 @@ final class SimulatedServers implements Servers {
     }
 
     @Override
-    public double latenessNs() {
-        synchronized (answers) {
-            return (double) answers.take().percentileNs(99);
+    public double scheduleLagNs() {
+        synchronized (scheduleLag) {
+            return (double) scheduleLag.drain().percentileNs(99);
         }
     }
 
     @Override
     public void kill(final int server) {
-        servers.get(server).isDying = true;
+        servers.get(server).isKillRequested = true;
     }
 
     private void serve() {
-        final IdleStrategy idle = ends.newIdle();
+        final IdleStrategy idleStrategy = poller.newIdleStrategy();
         while (isRunning) {
-            int work = ends.poll();
+            int workCount = poller.poll();
             final long nowNs = System.nanoTime();
             for (int i = 0; i < servers.size(); i++) {
                 servers.get(i).advance(nowNs);
             }
-            work += lines.send();
-            recordSent();
-            idle.idle(work);
+            workCount += channels.send();
+            recordScheduleLag();
+            idleStrategy.idle(workCount);
         }
     }
 
-    private void recordSent() {
-        synchronized (answers) {
-            if (!duesNs.isEmpty()) {
+    private void recordScheduleLag() {
+        synchronized (scheduleLag) {
+            if (!completionTimesNs.isEmpty()) {
                 final long sentNs = System.nanoTime();
-                duesNs.forEachOrderedLong(dueNs -> answers.record(sentNs - dueNs));
-                duesNs.clear();
+                completionTimesNs.forEachOrderedLong(completionNs -> scheduleLag.record(sentNs - completionNs));
+                completionTimesNs.clear();
             }
         }
     }
@@ -119,67 +120,66 @@ final class SimulatedServers implements Servers {
     @Override
     public void close() {
         isRunning = false;
-        ends.join(thread);
-        ends.close();
+        poller.join(thread);
+        poller.close();
         node.close();
     }
 
-    /** One of them. */
-    private final class Server implements ConnectionHandler, ServerQueue.Events {
-        private final int number;
-        private final double slowness;
-        private final ServerQueue queue = new ServerQueue(this); // under this
-        private volatile boolean isDying;
+    private final class SimulatedServer implements ConnectionHandler, ServerQueueListener {
+        private final int index;
+        private final double slowdown;
+        private final ServerQueue queue = new ServerQueue(this); // guarded by this
+        private volatile boolean isKillRequested;
 
-        Server(final int number, final double slowness) {
-            this.number = number;
-            this.slowness = slowness;
+        SimulatedServer(final int index, final double slowdown) {
+            this.index = index;
+            this.slowdown = slowdown;
         }
 
         @Override
         public void onOpen(final Connection connection) {
-            lines.bind(number, connection);
-            ends.onOpen(connection);
+            channels.bind(index, connection);
+            poller.onOpen(connection);
         }
 
         @Override
         public synchronized Delivery onMessage(
                 final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-            final byte kind = Lines.kind(buffer, offset);
-            final long copy = Lines.copy(buffer, offset);
-            if (kind != Lines.CANCEL) {
-                final long serviceNs = (long) (Lines.timeNs(buffer, offset) * slowness);
-                queue.add(copy, kind == Lines.TIED, serviceNs, System.nanoTime());
-            } else if (queue.cancel(copy)) {
-                lines.add(number, Lines.CANCELLED, copy, 0);
+            final byte type = ServerChannels.type(buffer, offset);
+            final long attemptId = ServerChannels.attemptId(buffer, offset);
+            if (type != ServerChannels.CANCEL) {
+                final long serviceNs = (long) (ServerChannels.timeNs(buffer, offset) * slowdown);
+                queue.add(attemptId, type == ServerChannels.TIED_REQUEST, serviceNs, System.nanoTime());
+            } else if (queue.cancel(attemptId)) {
+                channels.enqueue(index, ServerChannels.CANCELLED, attemptId, 0);
             }
             return Delivery.CONSUMED;
         }
 
         synchronized void advance(final long nowNs) {
-            if (isDying && lines.close(number)) { // else nobody has been accepted yet
-                isDying = false;
+            if (isKillRequested && channels.close(index)) { // false until a client has connected
+                isKillRequested = false;
                 queue.clear();
             }
             queue.advance(nowNs);
         }
 
         @Override
-        public void onBegun(final long copy) {
-            lines.add(number, Lines.BEGUN, copy, 0);
+        public void onStarted(final long attemptId) {
+            channels.enqueue(index, ServerChannels.STARTED, attemptId, 0);
         }
 
         @Override
-        public void onDone(final long copy, final long doneNs) {
-            lines.add(number, Lines.ANSWER, copy, 0);
-            synchronized (answers) { // some transports deliver requests on threads of their own
-                duesNs.addLong(doneNs);
+        public void onCompleted(final long attemptId, final long completionNs) {
+            channels.enqueue(index, ServerChannels.RESPONSE, attemptId, 0);
+            synchronized (scheduleLag) { // some transports deliver requests on internal threads
+                completionTimesNs.addLong(completionNs);
             }
         }
 
         @Override
         public void onClosed(final Connection connection, final CloseReason reason) {
-            // The client has closed, or the server has died.
+            // The client has closed the connection, or the server was killed.
         }
     }
 }

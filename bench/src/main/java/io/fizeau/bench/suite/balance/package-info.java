@@ -1,4 +1,4 @@
-/** Requests to several servers: who gets them, and servers that take their time without using a processor. */
+/** Client-side load balancing and caching, and simulated servers whose service time uses no CPU. */
 @NullMarked
 package io.fizeau.bench.suite.balance;
 

@@ -1,49 +1,49 @@
 package io.fizeau.bench.suite.baseline;
 
-import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
+import io.fizeau.bench.protocol.PeerMonitor;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Spins, and ends a wait that leads nowhere. Used by one thread. */
+/** A busy-spin idle strategy that fails if there is no progress or the server dies. Not thread-safe. */
 final class SpinTimeout {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final int SPINS_PER_LOOK = 1024;
+    private static final int SPINS_PER_CHECK = 1024;
 
-    private final PeerWatch server;
-    private int untilLook = SPINS_PER_LOOK;
+    private final PeerMonitor server;
+    private int spinsUntilCheck = SPINS_PER_CHECK;
     private long lastProgress = -1;
-    private long progressedNs;
+    private long lastProgressNs;
 
-    SpinTimeout(final PeerWatch server) {
+    SpinTimeout(final PeerMonitor server) {
         this.server = server;
     }
 
     /**
-     * To be called when there was nothing to do.
+     * Spins once, and periodically checks for a timeout.
      *
-     * @param progress any figure that changes as long as the loop gets on.
+     * @param progress any value that changes while the loop makes progress.
      */
     void idle(final long progress) {
         Thread.onSpinWait();
-        if (--untilLook == 0) {
-            look(progress);
+        if (--spinsUntilCheck == 0) {
+            checkProgress(progress);
         }
     }
 
-    TransportException failure(final String what, final @Nullable Throwable cause) {
-        return new TransportException(NextStep.FAIL_RUN, server.explain(what), cause);
+    TransportException failure(final String message, final @Nullable Throwable cause) {
+        return new TransportException(NextStep.FAIL_RUN, server.explain(message), cause);
     }
 
-    private void look(final long progress) {
-        untilLook = SPINS_PER_LOOK;
+    private void checkProgress(final long progress) {
+        spinsUntilCheck = SPINS_PER_CHECK;
         final long nowNs = System.nanoTime();
         if (progress != lastProgress) {
             lastProgress = progress;
-            progressedNs = nowNs;
-        } else if (nowNs - progressedNs > TIMEOUT_NS || !server.isAlive()) {
-            throw failure("nothing came for " + TimeUnit.NANOSECONDS.toMillis(nowNs - progressedNs) + " ms", null);
+            lastProgressNs = nowNs;
+        } else if (nowNs - lastProgressNs > TIMEOUT_NS || !server.isAlive()) {
+            throw failure("no progress for " + TimeUnit.NANOSECONDS.toMillis(nowNs - lastProgressNs) + " ms", null);
         }
     }
 }

@@ -1,4 +1,6 @@
-/** Hand-written loops over the same sockets and over Aeron, with no interface between: what the transports are compared with. */
+/**
+ * Hand-written loops that use sockets and Aeron directly, without the transport SPI, as baselines for the transports.
+ */
 @NullMarked
 package io.fizeau.bench.suite.baseline;
 

@@ -1,49 +1,45 @@
 package io.fizeau.bench.suite.codec;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A way to turn an {@link Order} into bytes and back. Codecs are found by {@link ServiceLoader}, so yours can be on the class path. An
- * instance is used by one thread at a time, and may keep buffers.
+ * Encodes and decodes an {@link Order}. Implementations are discovered on the class path by {@link ServiceLoader}. An
+ * instance is used by one thread at a time and may reuse buffers.
  */
 public interface Codec {
-    /** {@return its name in parameters and tables} */
+    /** Returns the name used in parameters and tables. */
     String name();
 
     /**
-     * Writes an order.
+     * Encodes an order and returns its length in bytes.
      *
-     * @param to where to; it has room for 4 KiB.
-     * @param offset where to begin.
-     * @return the bytes written.
+     * @param buffer the destination, with room for 4 KiB.
      */
-    int encode(Order order, MutableDirectBuffer to, int offset);
+    int encode(Order order, MutableDirectBuffer buffer, int offset);
 
     /**
-     * Reads an order.
+     * Decodes an order from untrusted input.
      *
-     * @param from holds it, and perhaps anything else that somebody has sent.
-     * @param offset where it begins.
-     * @param length its bytes.
-     * @throws TransportException if it is none.
+     * @throws TransportException if the bytes are not a valid order.
      */
-    Order decode(DirectBuffer from, int offset, int length);
+    Order decode(DirectBuffer buffer, int offset, int length);
 
     /**
-     * {@return the {@link Order#digest()} of an order} Reads every field as an application does that needs no object for it.
+     * Returns the {@link Order#digest()} of an encoded order. Flyweight codecs read every field in place, without
+     * creating an object.
      *
-     * @throws TransportException if it is none.
+     * @throws TransportException if the bytes are not a valid order.
      */
-    default long digest(final DirectBuffer from, final int offset, final int length) {
-        return decode(from, offset, length).digest();
+    default long digest(final DirectBuffer buffer, final int offset, final int length) {
+        return decode(buffer, offset, length).digest();
     }
 
-    /** {@return new instances of those that are installed} */
+    /** Returns a new instance of each installed codec. */
     static List<Codec> installed() {
         return ServiceLoader.load(Codec.class).stream()
                 .map(ServiceLoader.Provider::get)
@@ -51,21 +47,21 @@ public interface Codec {
     }
 
     /**
-     * {@return a new instance of one of them}
+     * Returns a new instance of the named codec.
      *
-     * @throws TransportException if it is not known.
+     * @throws TransportException if the name is unknown.
      */
     static Codec named(final String name) {
         final List<Codec> all = installed();
         return all.stream()
                 .filter(codec -> codec.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> TransportException.badRequest("codec=" + name + " is unknown: the known ones are "
+                .orElseThrow(() -> TransportException.badRequest("codec=" + name + " is unknown: use one of "
                         + String.join(", ", all.stream().map(Codec::name).toList())));
     }
 
-    /** {@return what a codec throws that refuses something} */
-    static TransportException refused(final String codec, final String why) {
-        return new TransportException(NextStep.GO_ON, codec + ": this is no order: " + why);
+    /** Returns the exception that a codec throws for malformed input. */
+    static TransportException malformed(final String codec, final String reason) {
+        return new TransportException(NextStep.CONTINUE, codec + ": malformed order: " + reason);
     }
 }

@@ -24,14 +24,13 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A codec whose library works on arrays, and makes objects. */
+/** Base class for codecs whose library works on byte arrays and creates objects. */
 public abstract class LibraryCodec implements Codec {
-    private static final int ROOM_BYTES = 4 << 10;
+    private static final int SCRATCH_BYTES = 4 << 10;
 
     private final String name;
-    private final byte[] room = new byte[ROOM_BYTES];
+    private final byte[] scratch = new byte[SCRATCH_BYTES];
 
-    /** For the codecs here. */
     LibraryCodec(final String name) {
         this.name = name;
     }
@@ -42,10 +41,10 @@ public abstract class LibraryCodec implements Codec {
     }
 
     @Override
-    public final int encode(final Order order, final MutableDirectBuffer to, final int offset) {
+    public final int encode(final Order order, final MutableDirectBuffer destination, final int offset) {
         try {
-            final int bytes = write(order, room);
-            to.putBytes(offset, room, 0, bytes);
+            final int bytes = write(order, scratch);
+            destination.putBytes(offset, scratch, 0, bytes);
             return bytes;
         } catch (final IOException e) {
             throw new IllegalStateException(name, e);
@@ -53,38 +52,38 @@ public abstract class LibraryCodec implements Codec {
     }
 
     @Override
-    public final Order decode(final DirectBuffer from, final int offset, final int length) {
-        if (length > room.length) {
-            throw Codec.refused(name, "it has " + length + " bytes");
+    public final Order decode(final DirectBuffer source, final int offset, final int length) {
+        if (length > scratch.length) {
+            throw Codec.malformed(name, "length " + length + " is too large");
         }
-        from.getBytes(offset, room, 0, length);
+        source.getBytes(offset, scratch, 0, length);
         try {
-            return read(room, length);
+            return read(scratch, length);
         } catch (final IOException | RuntimeException e) {
-            throw Codec.refused(name, String.valueOf(e.getMessage()));
+            throw Codec.malformed(name, String.valueOf(e.getMessage()));
         }
     }
 
-    /** {@return the bytes written} */
-    abstract int write(Order order, byte[] to) throws IOException;
+    /** Encodes the order and returns its length in bytes. */
+    abstract int write(Order order, byte[] destination) throws IOException;
 
-    /** May throw anything but an error. */
-    abstract Order read(byte[] from, int length) throws IOException;
+    /** Decodes an order. May throw any exception for malformed input, but no {@link Error}. */
+    abstract Order read(byte[] source, int length) throws IOException;
 
-    static int copy(final byte[] bytes, final byte[] to) {
-        System.arraycopy(bytes, 0, to, 0, bytes.length);
+    static int copy(final byte[] bytes, final byte[] destination) {
+        System.arraycopy(bytes, 0, destination, 0, bytes.length);
         return bytes.length;
     }
 
-    /** Protocol Buffers, by the classes that its compiler generates. */
-    public static final class OfProtobuf extends LibraryCodec {
-        /** Found by the service loader. */
-        public OfProtobuf() {
+    /** Protocol Buffers, using generated classes. */
+    public static final class ProtobufCodec extends LibraryCodec {
+        /** Creates the codec; called by the service loader. */
+        public ProtobufCodec() {
             super("protobuf");
         }
 
         @Override
-        int write(final Order order, final byte[] to) throws IOException {
+        int write(final Order order, final byte[] destination) throws IOException {
             final OrderMessage.Builder message = OrderMessage.newBuilder()
                     .setId(order.id())
                     .setTimeNs(order.timeNs())
@@ -100,14 +99,14 @@ public abstract class LibraryCodec implements Codec {
                         .setPrice(fill.price())
                         .setQuantity(fill.quantity()));
             }
-            final CodedOutputStream out = CodedOutputStream.newInstance(to);
+            final CodedOutputStream out = CodedOutputStream.newInstance(destination);
             message.build().writeTo(out);
             return out.getTotalBytesWritten();
         }
 
         @Override
-        Order read(final byte[] from, final int length) throws IOException {
-            final OrderMessage message = OrderMessage.parser().parseFrom(from, 0, length);
+        Order read(final byte[] source, final int length) throws IOException {
+            final OrderMessage message = OrderMessage.parser().parseFrom(source, 0, length);
             final List<Fill> fills = new ArrayList<>(message.getFillsCount());
             for (final FillMessage fill : message.getFillsList()) {
                 fills.add(new Fill(fill.getId(), fill.getTimeNs(), fill.getPrice(), fill.getQuantity()));
@@ -124,13 +123,13 @@ public abstract class LibraryCodec implements Codec {
         }
     }
 
-    /** JSON, by Jackson. Fields that it does not know are left out. */
-    public static final class OfJson extends LibraryCodec {
+    /** JSON, using Jackson. Unknown fields are ignored. */
+    public static final class JsonCodec extends LibraryCodec {
         private final ObjectWriter writer;
         private final ObjectReader reader;
 
-        /** Found by the service loader. */
-        public OfJson() {
+        /** Creates the codec; called by the service loader. */
+        public JsonCodec() {
             super("json");
             final JsonMapper mapper = JsonMapper.builder()
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -140,108 +139,113 @@ public abstract class LibraryCodec implements Codec {
         }
 
         @Override
-        int write(final Order order, final byte[] to) throws IOException {
-            return copy(writer.writeValueAsBytes(order), to);
+        int write(final Order order, final byte[] destination) throws IOException {
+            return copy(writer.writeValueAsBytes(order), destination);
         }
 
         @Override
-        Order read(final byte[] from, final int length) throws IOException {
-            return reader.readValue(from, 0, length);
+        Order read(final byte[] source, final int length) throws IOException {
+            return reader.readValue(source, 0, length);
         }
     }
 
-    /** Kryo, with registered classes. The serializer is ours, because Kryo's own believes any length that it reads. */
-    public static final class OfKryo extends LibraryCodec {
+    /**
+     * Kryo with registered classes. Uses a custom serializer, because Kryo's default trusts any length that it reads.
+     */
+    public static final class KryoCodec extends LibraryCodec {
         private final Kryo kryo = new Kryo();
         private final Output output = new Output();
         private final Input input = new Input();
 
-        /** Found by the service loader. */
-        public OfKryo() {
+        /** Creates the codec; called by the service loader. */
+        public KryoCodec() {
             super("kryo");
             kryo.setReferences(false);
             kryo.register(Order.class, new OrderSerializer());
         }
 
         @Override
-        int write(final Order order, final byte[] to) {
-            output.setBuffer(to);
+        int write(final Order order, final byte[] destination) {
+            output.setBuffer(destination);
             kryo.writeObject(output, order);
             return output.position();
         }
 
         @Override
-        Order read(final byte[] from, final int length) {
-            input.setBuffer(from, 0, length);
+        Order read(final byte[] source, final int length) {
+            input.setBuffer(source, 0, length);
             return kryo.readObject(input, Order.class);
         }
 
         private static final class OrderSerializer extends Serializer<Order> {
             @Override
-            public void write(final Kryo kryo, final Output to, final Order order) {
-                to.writeVarLong(order.id(), true);
-                to.writeLong(order.timeNs());
-                to.writeLong(Order.packed(order.symbol()));
-                to.writeBoolean(order.buy());
-                to.writeVarLong(order.price(), true);
-                to.writeVarInt(order.account(), true);
-                to.writeVarInt(order.quantity(), true);
-                to.writeVarInt(order.fills().size(), true);
+            public void write(final Kryo kryo, final Output destination, final Order order) {
+                destination.writeVarLong(order.id(), true);
+                destination.writeLong(order.timeNs());
+                destination.writeLong(Order.packSymbol(order.symbol()));
+                destination.writeBoolean(order.buy());
+                destination.writeVarLong(order.price(), true);
+                destination.writeVarInt(order.account(), true);
+                destination.writeVarInt(order.quantity(), true);
+                destination.writeVarInt(order.fills().size(), true);
                 for (final Fill fill : order.fills()) {
-                    to.writeVarLong(fill.id(), true);
-                    to.writeLong(fill.timeNs());
-                    to.writeVarLong(fill.price(), true);
-                    to.writeVarInt(fill.quantity(), true);
+                    destination.writeVarLong(fill.id(), true);
+                    destination.writeLong(fill.timeNs());
+                    destination.writeVarLong(fill.price(), true);
+                    destination.writeVarInt(fill.quantity(), true);
                 }
             }
 
             @Override
-            public Order read(final Kryo kryo, final Input from, final Class<? extends Order> type) {
-                final long id = from.readVarLong(true);
-                final long timeNs = from.readLong();
-                final String symbol = Order.unpacked(from.readLong());
-                final boolean buy = from.readBoolean();
-                final long price = from.readVarLong(true);
-                final int account = from.readVarInt(true);
-                final int quantity = from.readVarInt(true);
-                final int count = from.readVarInt(true);
-                if (count < 0 || count > Order.MOST_FILLS) {
+            public Order read(final Kryo kryo, final Input source, final Class<? extends Order> type) {
+                final long id = source.readVarLong(true);
+                final long timeNs = source.readLong();
+                final String symbol = Order.unpackSymbol(source.readLong());
+                final boolean buy = source.readBoolean();
+                final long price = source.readVarLong(true);
+                final int account = source.readVarInt(true);
+                final int quantity = source.readVarInt(true);
+                final int count = source.readVarInt(true);
+                if (count < 0 || count > Order.MAX_FILLS) {
                     throw new KryoException(count + " fills");
                 }
                 final List<Fill> fills = new ArrayList<>(count);
                 for (int i = 0; i < count; i++) {
                     fills.add(new Fill(
-                            from.readVarLong(true), from.readLong(), from.readVarLong(true), from.readVarInt(true)));
+                            source.readVarLong(true),
+                            source.readLong(),
+                            source.readVarLong(true),
+                            source.readVarInt(true)));
                 }
                 return new Order(id, timeNs, symbol, buy, price, account, quantity, fills);
             }
         }
     }
 
-    /** The JDK's serialization, which reads no other classes than these. */
-    public static final class OfJava extends LibraryCodec {
+    /** Java serialization, restricted by a class allowlist. */
+    public static final class JavaSerializationCodec extends LibraryCodec {
         private static final ObjectInputFilter FILTER = ObjectInputFilter.Config.createFilter(
-                "maxdepth=5;maxarray=" + Order.MOST_FILLS + ";maxbytes=" + ROOM_BYTES
+                "maxdepth=5;maxarray=" + Order.MAX_FILLS + ";maxbytes=" + SCRATCH_BYTES
                         + ";io.fizeau.bench.suite.codec.*;java.util.CollSer;java.util.ImmutableCollections$*;java.lang.Object;!*");
 
-        /** Found by the service loader. */
-        public OfJava() {
+        /** Creates the codec; called by the service loader. */
+        public JavaSerializationCodec() {
             super("java");
         }
 
         @Override
-        int write(final Order order, final byte[] to) throws IOException {
+        int write(final Order order, final byte[] destination) throws IOException {
             final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
                 out.writeObject(order);
             }
-            return copy(bytes.toByteArray(), to);
+            return copy(bytes.toByteArray(), destination);
         }
 
         @Override
-        @SuppressWarnings("BanSerializableRead") // to measure it; the filter lets only these classes in
-        Order read(final byte[] from, final int length) throws IOException {
-            try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(from, 0, length))) {
+        @SuppressWarnings("BanSerializableRead") // the subject of the measurement; the filter restricts the classes
+        Order read(final byte[] source, final int length) throws IOException {
+            try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(source, 0, length))) {
                 in.setObjectInputFilter(FILTER);
                 return (Order) in.readObject();
             } catch (final ClassNotFoundException e) {

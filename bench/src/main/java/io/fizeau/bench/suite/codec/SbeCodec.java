@@ -13,7 +13,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Simple Binary Encoding, by the classes that its tool generates. A later version may have more fields, which are left out. */
+/** Simple Binary Encoding, using generated flyweights. Fields added by later schema versions are skipped. */
 public final class SbeCodec implements Codec {
     private static final String NAME = "sbe";
     private static final int GROUP_HEADER_BYTES = 4;
@@ -23,7 +23,7 @@ public final class SbeCodec implements Codec {
     private final OrderEncoder encoder = new OrderEncoder();
     private final OrderDecoder decoder = new OrderDecoder();
 
-    /** Found by the service loader. */
+    /** Creates the codec; called by the service loader. */
     public SbeCodec() {}
 
     @Override
@@ -32,11 +32,11 @@ public final class SbeCodec implements Codec {
     }
 
     @Override
-    public int encode(final Order order, final MutableDirectBuffer to, final int offset) {
-        encoder.wrapAndApplyHeader(to, offset, headerEncoder)
+    public int encode(final Order order, final MutableDirectBuffer buffer, final int offset) {
+        encoder.wrapAndApplyHeader(buffer, offset, headerEncoder)
                 .id(order.id())
                 .timeNs(order.timeNs())
-                .symbol(Order.packed(order.symbol()))
+                .symbol(Order.packSymbol(order.symbol()))
                 .price(order.price())
                 .account(order.account())
                 .quantity(order.quantity())
@@ -50,41 +50,42 @@ public final class SbeCodec implements Codec {
         return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
     }
 
-    /** Checks all lengths first, because whoever turns off the checks of Agrona's buffers has no others. */
-    private FillsDecoder open(final DirectBuffer from, final int offset, final int length) {
-        final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+    /** Validates all lengths first, because Agrona's bounds checks may be disabled. */
+    private FillsDecoder wrapAndValidate(final DirectBuffer buffer, final int offset, final int length) {
+        final int bodyOffset = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         if (length < MessageHeaderDecoder.ENCODED_LENGTH
-                || headerDecoder.wrap(from, offset).schemaId() != OrderDecoder.SCHEMA_ID
+                || headerDecoder.wrap(buffer, offset).schemaId() != OrderDecoder.SCHEMA_ID
                 || headerDecoder.templateId() != OrderDecoder.TEMPLATE_ID) {
-            throw Codec.refused(NAME, "another schema, or only " + length + " bytes");
+            throw Codec.malformed(NAME, "unknown schema, or only " + length + " bytes");
         }
         final int blockBytes = headerDecoder.blockLength();
-        final int group = body + blockBytes;
-        if (blockBytes < OrderDecoder.BLOCK_LENGTH || group + GROUP_HEADER_BYTES > offset + length) {
-            throw Codec.refused(NAME, "it is cut short");
+        final int groupOffset = bodyOffset + blockBytes;
+        if (blockBytes < OrderDecoder.BLOCK_LENGTH || groupOffset + GROUP_HEADER_BYTES > offset + length) {
+            throw Codec.malformed(NAME, "the message is truncated");
         }
-        final int fillBytes = from.getShort(group, ByteOrder.LITTLE_ENDIAN) & 0xffff;
-        final int count = from.getShort(group + Short.BYTES, ByteOrder.LITTLE_ENDIAN) & 0xffff;
+        final int fillBytes = buffer.getShort(groupOffset, ByteOrder.LITTLE_ENDIAN) & 0xffff;
+        final int count = buffer.getShort(groupOffset + Short.BYTES, ByteOrder.LITTLE_ENDIAN) & 0xffff;
         if (fillBytes < FillsDecoder.sbeBlockLength()
-                || group + GROUP_HEADER_BYTES + (long) fillBytes * count > offset + length) {
-            throw Codec.refused(NAME, length + " bytes do not hold " + count + " fills");
+                || groupOffset + GROUP_HEADER_BYTES + (long) fillBytes * count > offset + length) {
+            throw Codec.malformed(NAME, length + " bytes do not hold " + count + " fills");
         }
-        decoder.wrap(from, body, blockBytes, headerDecoder.version());
+        decoder.wrap(buffer, bodyOffset, blockBytes, headerDecoder.version());
         return decoder.fills();
     }
 
     @Override
-    public Order decode(final DirectBuffer from, final int offset, final int length) {
-        final FillsDecoder found = open(from, offset, length);
+    public Order decode(final DirectBuffer buffer, final int offset, final int length) {
+        final FillsDecoder fillsDecoder = wrapAndValidate(buffer, offset, length);
         final List<Fill> fills = new ArrayList<>();
-        while (found.hasNext()) {
-            found.next();
-            fills.add(new Fill(found.id(), found.timeNs(), found.price(), found.quantity()));
+        while (fillsDecoder.hasNext()) {
+            fillsDecoder.next();
+            fills.add(
+                    new Fill(fillsDecoder.id(), fillsDecoder.timeNs(), fillsDecoder.price(), fillsDecoder.quantity()));
         }
         return new Order(
                 decoder.id(),
                 decoder.timeNs(),
-                Order.unpacked(decoder.symbol()),
+                Order.unpackSymbol(decoder.symbol()),
                 decoder.buy() != 0,
                 decoder.price(),
                 decoder.account(),
@@ -93,8 +94,8 @@ public final class SbeCodec implements Codec {
     }
 
     @Override
-    public long digest(final DirectBuffer from, final int offset, final int length) {
-        final FillsDecoder fills = open(from, offset, length);
+    public long digest(final DirectBuffer buffer, final int offset, final int length) {
+        final FillsDecoder fills = wrapAndValidate(buffer, offset, length);
         long digest = Order.digest(
                 decoder.id(),
                 decoder.timeNs(),

@@ -1,4 +1,4 @@
-/** Ways to turn a record into bytes and back, to be compared by {@link io.fizeau.bench.suite.CodecBenchmark}. */
+/** The codecs that {@link io.fizeau.bench.suite.CodecBenchmark} compares. */
 @NullMarked
 package io.fizeau.bench.suite.codec;
 

@@ -1,6 +1,6 @@
 package example;
 
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -10,7 +10,7 @@ import io.fizeau.core.transport.Guarantees;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Puts a checksum behind each message, so that an altered one is not delivered. */
+/** A layer that appends a checksum to each message, so that corrupted messages are not delivered. */
 public final class PlainSum implements TransformLayer {
     @Override
     public String name() {
@@ -19,23 +19,23 @@ public final class PlainSum implements TransformLayer {
 
     @Override
     public String description() {
-        return "four bytes behind each message that must fit the rest";
+        return "appends a 4-byte checksum to each message";
     }
 
     @Override
-    public int worstGrowthBytes(Settings settings, int messageBytes) {
+    public int maxOverheadBytes(Settings settings, int messageBytes) {
         return Integer.BYTES;
     }
 
     @Override
     public TransformSource source(Settings settings, Guarantees below) {
-        // Over a reliable transport an altered message ends the connection; elsewhere it counts as lost.
-        Decoded refused = below.has(Guarantee.RELIABLE) ? Decoded.REJECTED : Decoded.DROPPED;
-        return isConnecting -> new Sum(refused);
+        // On a reliable transport, a corrupted message closes the connection. Otherwise it counts as lost.
+        DecodeResult onMismatch = below.has(Guarantee.RELIABLE) ? DecodeResult.REJECTED : DecodeResult.DROPPED;
+        return isClient -> new Sum(onMismatch);
     }
 
-    /** One end of a connection. Without state, so that one thread may encode while another decodes. */
-    private record Sum(Decoded refused) implements Transform {
+    /** The transform of one connection. It is stateless, so one thread may encode while another decodes. */
+    private record Sum(DecodeResult onMismatch) implements Transform {
         @Override
         public int encode(DirectBuffer message, int offset, int length, MutableDirectBuffer target) {
             target.putBytes(0, message, offset, length);
@@ -44,13 +44,13 @@ public final class PlainSum implements TransformLayer {
         }
 
         @Override
-        public Decoded decode(DirectBuffer encoded, int offset, int length, DirectBuffer message) {
+        public DecodeResult decode(DirectBuffer encoded, int offset, int length, DirectBuffer message) {
             int messageBytes = length - Integer.BYTES;
             if (messageBytes < 0 || encoded.getInt(offset + messageBytes) != sum(encoded, offset, messageBytes)) {
-                return refused;
+                return onMismatch;
             }
-            message.wrap(encoded, offset, messageBytes); // where it lies: nothing is copied
-            return Decoded.MESSAGE;
+            message.wrap(encoded, offset, messageBytes); // decode in place, without a copy
+            return DecodeResult.MESSAGE;
         }
 
         private static int sum(DirectBuffer buffer, int offset, int length) {

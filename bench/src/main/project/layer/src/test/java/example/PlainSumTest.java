@@ -6,7 +6,7 @@ import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import java.util.List;
 
-/** The conformance kit, on the layer around a transport that works in one process. */
+/** Runs the TCK on the layer over an in-process transport. */
 final class PlainSumTest extends TransportConformance {
     @Override
     protected String spec() {

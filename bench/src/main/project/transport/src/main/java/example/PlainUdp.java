@@ -2,10 +2,10 @@ package example;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -14,10 +14,10 @@ import io.fizeau.core.transport.Transport;
 import java.util.EnumSet;
 import java.util.List;
 
-/** One message, one datagram, no promise that it arrives. */
+/** An unreliable transport that sends each message as one UDP datagram. */
 public final class PlainUdp implements Transport {
     private static final Option<Integer> MAX_MESSAGE =
-            Option.bytes("maxMessage", 65_507, 1, 65_507, "longest message: one datagram");
+            Option.bytes("maxMessage", 65_507, 1, 65_507, "max message length: one datagram");
 
     @Override
     public String name() {
@@ -26,7 +26,7 @@ public final class PlainUdp implements Transport {
 
     @Override
     public String description() {
-        return "UDP as it is: a datagram for each message, which may be lost";
+        return "plain UDP: one datagram per message, which may be lost";
     }
 
     @Override
@@ -45,8 +45,8 @@ public final class PlainUdp implements Transport {
     }
 
     @Override
-    public DrivingSupport driving(Settings settings) {
-        return new DrivingSupport(EnumSet.of(Driving.CALLER), EnumSet.of(Driving.CALLER));
+    public ThreadingSupport threadingSupport(Settings settings) {
+        return new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), EnumSet.of(ThreadingMode.CALLER));
     }
 
     @Override

@@ -2,7 +2,7 @@ package example;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionState;
@@ -13,15 +13,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A peer's address, and at most one message that its handler asked to have again. */
+/** A UDP connection: the peer's address, and at most one message that awaits redelivery. */
 final class UdpConnection implements Connection {
-    private static final int NOTHING_HELD = -1;
+    private static final int NO_PENDING_MESSAGE = -1;
 
     private final AtomicReference<CloseReason> closeReason = new AtomicReference<>();
-    private final MutableDirectBuffer held = new ExpandableArrayBuffer();
+    private final MutableDirectBuffer pending = new ExpandableArrayBuffer();
     private final UdpSocket socket;
     private final InetSocketAddress peer;
-    private int heldBytes = NOTHING_HELD; // written by the polling thread
+    private int pendingBytes = NO_PENDING_MESSAGE; // written by the polling thread
     private Object attachment; // written by the handler's owner
 
     UdpConnection(UdpSocket socket, InetSocketAddress peer) {
@@ -38,20 +38,20 @@ final class UdpConnection implements Connection {
     }
 
     void onDatagram(DirectBuffer message, int length) {
-        if (heldBytes != NOTHING_HELD) {
-            return; // no flow control: what comes while the handler is behind is lost
+        if (pendingBytes != NO_PENDING_MESSAGE) {
+            return; // no flow control: drop datagrams while a redelivery is pending
         }
         if (!socket.deliver(this, message, length)) {
-            held.putBytes(0, message, 0, length);
-            heldBytes = length;
+            pending.putBytes(0, message, 0, length);
+            pendingBytes = length;
         }
     }
 
     int redeliver() {
-        if (heldBytes == NOTHING_HELD || !socket.deliver(this, held, heldBytes)) {
+        if (pendingBytes == NO_PENDING_MESSAGE || !socket.deliver(this, pending, pendingBytes)) {
             return 0;
         }
-        heldBytes = NOTHING_HELD;
+        pendingBytes = NO_PENDING_MESSAGE;
         return 1;
     }
 
@@ -84,8 +84,8 @@ final class UdpConnection implements Connection {
     }
 
     @Override
-    public Driving driving() {
-        return Driving.CALLER;
+    public ThreadingMode threadingMode() {
+        return ThreadingMode.CALLER;
     }
 
     @Override
@@ -110,6 +110,6 @@ final class UdpConnection implements Connection {
 
     @Override
     public void close() {
-        socket.forget(this, CloseReason.LOCAL);
+        socket.closeConnection(this, CloseReason.LOCAL);
     }
 }

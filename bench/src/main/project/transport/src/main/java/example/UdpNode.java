@@ -1,5 +1,6 @@
 package example;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.ErrorHandler;
 
-/** Owns the sockets: one for each listener, and one for each connection that was made from here. */
+/** A node that owns one socket per listener and one per client connection. */
 final class UdpNode implements Node {
     private final List<UdpSocket> sockets = new CopyOnWriteArrayList<>();
     private final int maxMessageBytes;
@@ -34,26 +35,26 @@ final class UdpNode implements Node {
         } catch (IOException e) {
             closeQuietly(channel);
             throw new TransportException(
-                    TransportException.NextStep.RETRY,
+                    NextStep.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                     e);
         }
-        return added(new UdpSocket(channel, handler, errors, maxMessageBytes, true));
+        return register(new UdpSocket(channel, handler, errors, maxMessageBytes, true));
     }
 
     @Override
     public Connection connect(Address address, ConnectionHandler handler) {
         InetSocketAddress peer = hostPort(address).resolve();
-        return added(new UdpSocket(openChannel(), handler, errors, maxMessageBytes, false)).connectionTo(peer);
+        return register(new UdpSocket(openChannel(), handler, errors, maxMessageBytes, false)).openConnection(peer);
     }
 
     @Override
     public int poll(int limit) {
-        int work = 0;
-        for (int i = 0; i < sockets.size() && work < limit; i++) {
-            work += sockets.get(i).poll(limit - work);
+        int workCount = 0;
+        for (int i = 0; i < sockets.size() && workCount < limit; i++) {
+            workCount += sockets.get(i).poll(limit - workCount);
         }
-        return work;
+        return workCount;
     }
 
     @Override
@@ -62,7 +63,7 @@ final class UdpNode implements Node {
         sockets.clear();
     }
 
-    private UdpSocket added(UdpSocket socket) {
+    private UdpSocket register(UdpSocket socket) {
         sockets.add(socket);
         return socket;
     }

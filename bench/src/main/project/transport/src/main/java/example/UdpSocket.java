@@ -2,7 +2,7 @@ package example;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
@@ -21,17 +21,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One socket and the peers that were heard from on it: to UDP, a connection is no more than that. */
+/** A UDP socket that demultiplexes datagrams to connections by sender address. */
 final class UdpSocket implements Listener {
     private final Map<SocketAddress, UdpConnection> peers = new ConcurrentHashMap<>();
     private final DatagramChannel channel;
     private final ConnectionHandler handler;
     private final ErrorHandler errors;
     private final int maxMessageBytes;
-    private final ByteBuffer received;
+    private final ByteBuffer receiveBuffer;
     private final UnsafeBuffer message;
-    private final ByteBuffer outgoing;
-    private volatile boolean isAccepting; // written by whoever closes the listener
+    private final ByteBuffer sendBuffer;
+    private volatile boolean isAccepting; // written by the thread that closes the listener
     private volatile long acceptedCount; // written by the polling thread
 
     UdpSocket(
@@ -45,12 +45,12 @@ final class UdpSocket implements Listener {
         this.errors = errors;
         this.maxMessageBytes = maxMessageBytes;
         this.isAccepting = isAccepting;
-        this.received = ByteBuffer.allocateDirect(maxMessageBytes);
-        this.message = new UnsafeBuffer(received);
-        this.outgoing = ByteBuffer.allocateDirect(maxMessageBytes);
+        this.receiveBuffer = ByteBuffer.allocateDirect(maxMessageBytes);
+        this.message = new UnsafeBuffer(receiveBuffer);
+        this.sendBuffer = ByteBuffer.allocateDirect(maxMessageBytes);
     }
 
-    UdpConnection connectionTo(SocketAddress peer) {
+    UdpConnection openConnection(SocketAddress peer) {
         UdpConnection connection = new UdpConnection(this, (InetSocketAddress) peer);
         peers.put(peer, connection);
         synchronized (connection) {
@@ -60,64 +60,64 @@ final class UdpSocket implements Listener {
     }
 
     int poll(int limit) {
-        int work = 0;
+        int workCount = 0;
         for (UdpConnection connection : peers.values()) {
-            work += connection.redeliver();
+            workCount += connection.redeliver();
         }
         try {
-            while (work < limit) {
-                SocketAddress sender = channel.receive(received.clear());
+            while (workCount < limit) {
+                SocketAddress sender = channel.receive(receiveBuffer.clear());
                 if (sender == null) {
                     break;
                 }
                 UdpConnection connection = peers.get(sender);
                 if (connection == null && isAccepting) {
-                    connection = connectionTo(sender);
+                    connection = openConnection(sender);
                     acceptedCount++;
                 }
                 if (connection != null) {
-                    connection.onDatagram(message, received.position());
-                    work++;
+                    connection.onDatagram(message, receiveBuffer.position());
+                    workCount++;
                 }
             }
         } catch (ClosedChannelException e) {
-            return work; // closed by another thread in the middle of the poll
+            return workCount; // closed by another thread in the middle of the poll
         } catch (IOException e) {
             errors.onError(e);
         }
-        return work;
+        return workCount;
     }
 
     SendStatus send(InetSocketAddress peer, DirectBuffer buffer, int offset, int length) {
         try {
-            outgoing.clear();
-            buffer.getBytes(offset, outgoing, length);
-            outgoing.flip();
-            return channel.send(outgoing, peer) == 0 && length > 0 ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
+            sendBuffer.clear();
+            buffer.getBytes(offset, sendBuffer, length);
+            sendBuffer.flip();
+            return channel.send(sendBuffer, peer) == 0 && length > 0 ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
         } catch (ClosedChannelException e) {
             return SendStatus.CLOSED;
         } catch (IOException e) {
-            return SendStatus.ACCEPTED; // the host would not send it: for UDP that is one more lost datagram
+            return SendStatus.ACCEPTED; // the kernel did not send it, which counts as a lost datagram
         }
     }
 
-    // Callbacks of one connection never overlap, whichever thread closes it: hence its lock around each of them.
+    // Lock the connection around each callback, so that a close from another thread cannot overlap it.
     boolean deliver(UdpConnection connection, DirectBuffer buffer, int length) {
         synchronized (connection) {
             if (connection.closeReason() != null) {
-                return true; // closed by another thread: nothing comes after onClosed
+                return true; // closed by another thread: no callback may follow onClosed
             }
             try {
                 return handler.onMessage(connection, buffer, 0, length) == Delivery.CONSUMED;
             } catch (RuntimeException e) {
                 errors.onError(e);
-                forget(connection, CloseReason.FAILED);
+                closeConnection(connection, CloseReason.FAILED);
                 return true;
             }
         }
     }
 
-    void forget(UdpConnection connection, CloseReason reason) {
+    void closeConnection(UdpConnection connection, CloseReason reason) {
         if (connection.markClosed(reason)) {
             peers.remove(connection.peer());
             synchronized (connection) {
@@ -149,8 +149,8 @@ final class UdpSocket implements Listener {
     }
 
     @Override
-    public Driving driving() {
-        return Driving.CALLER;
+    public ThreadingMode threadingMode() {
+        return ThreadingMode.CALLER;
     }
 
     @Override
@@ -160,7 +160,7 @@ final class UdpSocket implements Listener {
 
     @Override
     public long rejectedCount() {
-        return 0; // whatever a datagram holds is a message
+        return 0; // every datagram is a valid message
     }
 
     @Override

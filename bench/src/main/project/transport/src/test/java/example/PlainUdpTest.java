@@ -2,7 +2,7 @@ package example;
 
 import io.fizeau.core.tck.TransportConformance;
 
-/** The conformance kit: a test for each promise of {@link PlainUdp#guarantees}. */
+/** Runs the TCK, which verifies each of {@link PlainUdp#guarantees}. */
 final class PlainUdpTest extends TransportConformance {
     @Override
     protected String spec() {

@@ -3,10 +3,7 @@ package io.fizeau.bench.common.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.common.noise.NoiseFigure.NoiseValue;
-import io.fizeau.bench.common.noise.NoiseFigure.Scope;
-import io.fizeau.bench.common.noise.NoiseMeter.NoiseReport;
-import io.fizeau.bench.common.noise.NoiseMeter.PerformanceCounters;
+import io.fizeau.bench.common.noise.NoiseMeter.HotSpotPerfCounters;
 import io.fizeau.core.host.HostFiles;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -18,19 +15,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NoiseMeterTest {
     @TempDir
-    Path nothing;
+    Path emptyRoot;
 
     @Test
-    void shouldNameEveryFigureAndThrowNothingWhereThePlatformTellsNothing() {
-        try (NoiseMeter meter = new NoiseMeter(new HostFiles(nothing))) {
+    void shouldReportAllMetricsWithoutThrowingIfProcIsMissing() {
+        try (NoiseMeter meter = new NoiseMeter(new HostFiles(emptyRoot))) {
             meter.begin();
             NoiseReport report = meter.end();
 
-            assertThat(report.values()).containsOnlyKeys(NoiseFigure.values());
-            assertThat(report.of(Scope.HOST).values()).isNotEmpty().noneMatch(NoiseValue::isKnown);
-            assertThat(report.value(NoiseFigure.SAFEPOINT_TIME).text())
-                    .startsWith("unavailable: this JVM shows no counter");
-            assertThat(report.value(NoiseFigure.GC_COUNT).isKnown()).isTrue();
+            assertThat(report.values()).containsOnlyKeys(NoiseMetric.values());
+            assertThat(report.of(NoiseScope.HOST).values()).isNotEmpty().noneMatch(NoiseValue::isKnown);
+            assertThat(report.value(NoiseMetric.SAFEPOINT_TIME).text())
+                    .startsWith("unavailable: this JVM has no counter");
+            assertThat(report.value(NoiseMetric.GC_COUNT).isKnown()).isTrue();
         }
     }
 
@@ -43,26 +40,26 @@ class NoiseMeterTest {
             meter.stopTiming();
             NoiseReport report = meter.end();
 
-            assertThat(report.value(NoiseFigure.GC_COUNT).value()).isPositive();
+            assertThat(report.value(NoiseMetric.GC_COUNT).value()).isPositive();
             assertThat(report.durationNs()).isPositive();
         }
     }
 
     @Test
-    void shouldGoFromOneProcessToAnotherAsTexts() {
+    void shouldRoundTripReportThroughStringMap() {
         NoiseReport report = new NoiseReport(
-                5, Map.of(NoiseFigure.GC_TIME, NoiseValue.of(1.5), NoiseFigure.STEAL, NoiseValue.unavailable("why")));
+                5, Map.of(NoiseMetric.GC_TIME, NoiseValue.of(1.5), NoiseMetric.STEAL, NoiseValue.unavailable("why")));
 
-        assertThat(report.texts()).containsEntry("gc", "1.5").containsEntry("steal", "unavailable: why");
-        assertThat(NoiseReport.parse(report.texts())).isEqualTo(report);
+        assertThat(report.toStringMap()).containsEntry("gc", "1.5").containsEntry("steal", "unavailable: why");
+        assertThat(NoiseReport.parse(report.toStringMap())).isEqualTo(report);
         assertThat(NoiseReport.parse(Map.of("gc", "much", "new", "1"))
-                        .value(NoiseFigure.GC_TIME)
+                        .value(NoiseMetric.GC_TIME)
                         .text())
-                .isEqualTo("unavailable: 'much' is no number");
+                .isEqualTo("unavailable: 'much' is not a number");
     }
 
     @Test
-    void shouldWriteNumbersShortAndNeverAsZeroWhenUnknown() {
+    void shouldFormatValuesCompactly() {
         assertThat(NoiseValue.of(0).text()).isEqualTo("0");
         assertThat(NoiseValue.of(100).text()).isEqualTo("100");
         assertThat(NoiseValue.of(0.12345).text()).isEqualTo("0.123");
@@ -71,13 +68,13 @@ class NoiseMeterTest {
     }
 
     @Test
-    void shouldReadTheCountersThatAJvmKeepsInAFile() {
-        assertThat(NoiseMeter.JvmSnapshot.safepoint(PerformanceCounters.parse(counters(3_000_000, 1_000_000_000))))
+    void shouldParseHsperfdata() {
+        assertThat(NoiseMeter.JvmSnapshot.safepoint(HotSpotPerfCounters.parse(counters(3_000_000, 1_000_000_000))))
                 .isEqualTo(NoiseValue.of(3));
-        assertThat(PerformanceCounters.parse(ByteBuffer.allocate(64))).isEmpty();
-        ByteBuffer half = counters(1, 1);
-        half.limit(half.limit() - 4);
-        assertThat(PerformanceCounters.parse(half)).hasSize(1);
+        assertThat(HotSpotPerfCounters.parse(ByteBuffer.allocate(64))).isEmpty();
+        ByteBuffer truncated = counters(1, 1);
+        truncated.limit(truncated.limit() - 4);
+        assertThat(HotSpotPerfCounters.parse(truncated)).hasSize(1);
         assertThat(NoiseMeter.JvmSnapshot.safepoint(Map.of()).isKnown()).isFalse();
     }
 
@@ -90,9 +87,9 @@ class NoiseMeterTest {
         return file;
     }
 
-    private static void entry(ByteBuffer file, int at, String name, long value) {
-        file.putInt(at, 64).putInt(at + 4, 20).putInt(at + 8, 0).put(at + 12, (byte) 'J');
-        file.putInt(at + 16, 56).put(at + 20, name.getBytes(StandardCharsets.US_ASCII));
-        file.putLong(at + 56, value);
+    private static void entry(ByteBuffer file, int offset, String name, long value) {
+        file.putInt(offset, 64).putInt(offset + 4, 20).putInt(offset + 8, 0).put(offset + 12, (byte) 'J');
+        file.putInt(offset + 16, 56).put(offset + 20, name.getBytes(StandardCharsets.US_ASCII));
+        file.putLong(offset + 56, value);
     }
 }

@@ -11,20 +11,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CpuPlacementTest {
     @Test
-    void shouldPinNothingWhereThereIsOneProcessor() {
+    void shouldNotPinWithSingleCpu() {
         final CpuPlacement placement = CpuPlacement.choose("auto", "auto", CpuSet.of(0));
         assertThat(placement).isEqualTo(new CpuPlacement(OptionalInt.empty(), OptionalInt.empty()));
     }
 
     @Test
-    void shouldTakeProcessorsAsTheyAreGiven() {
+    void shouldUseExplicitCpus() {
         final CpuPlacement placement = CpuPlacement.choose("none", "0", CpuSet.of(0, 1));
         assertThat(placement).isEqualTo(new CpuPlacement(OptionalInt.empty(), OptionalInt.of(0)));
     }
 
     @Test
-    void shouldNotPutBothEndsOnOneProcessorUnlessAskedTo() {
-        // Numbers that no machine has: each counts as a core of its own.
+    void shouldNotShareCpuUnlessRequested() {
+        // These CPU numbers do not exist, so each counts as its own core.
         final CpuSet allowed = CpuSet.of(900, 901);
         assertThat(CpuPlacement.choose("901", "auto", allowed))
                 .isEqualTo(new CpuPlacement(OptionalInt.of(901), OptionalInt.of(900)));
@@ -35,14 +35,14 @@ class CpuPlacementTest {
     }
 
     @Test
-    void shouldLeaveTheFirstProcessorToInterruptsWhereThereAreEnough() {
+    void shouldAvoidFirstCpuIfPossible() {
         assertThat(CpuPlacement.choose("auto", "auto", CpuSet.of(900, 901, 902)))
                 .isEqualTo(new CpuPlacement(OptionalInt.of(901), OptionalInt.of(902)));
     }
 
     @ParameterizedTest
-    @CsvSource({"7, clientCpu=7 is not among the processors this process may use: 0-1", "x, clientCpu=x must be auto"})
-    void shouldNameAProcessorThatCannotBeHad(final String cpu, final String message) {
+    @CsvSource({"7, clientCpu=7 is not among the CPUs that this process may use: 0-1", "x, clientCpu=x must be auto"})
+    void shouldRejectInvalidCpu(final String cpu, final String message) {
         assertThatThrownBy(() -> CpuPlacement.choose(cpu, "auto", CpuSet.of(0, 1)))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(message);
@@ -50,25 +50,25 @@ class CpuPlacementTest {
 
     @ParameterizedTest
     @CsvSource({"'0-3,8', '0-3,8'", "'5', '5'", "'3,1,2', '1-3'", "'', ''"})
-    void shouldReadAndWriteTheKernelsListOfProcessors(final String text, final String again) {
-        assertThat(CpuSet.parse(text)).hasToString(again);
+    void shouldParseAndFormatCpuList(final String text, final String formatted) {
+        assertThat(CpuSet.parse(text)).hasToString(formatted);
     }
 
     @Test
     void shouldPinAThreadAndNotTheOthers() throws InterruptedException {
         final CpuSet allowed = CpuAffinity.allowed();
         final PinnedThreads threads = new PinnedThreads("test", allowed);
-        final String[] trouble = {""};
+        final String[] error = {""};
         final Thread thread = threads.newThread(
-                () -> trouble[0] = CpuAffinity.set(CpuSet.of(allowed.get(0))), CpuSet.of(allowed.get(0)));
+                () -> error[0] = CpuAffinity.set(CpuSet.of(allowed.get(0))), CpuSet.of(allowed.get(0)));
         thread.start();
         thread.join();
-        assertThat(threads.pinTrouble()).isEqualTo(trouble[0]);
+        assertThat(threads.pinningError()).isEqualTo(error[0]);
         assertThat(CpuAffinity.allowed()).isEqualTo(allowed);
     }
 
     @Test
-    void shouldSayWhyAThreadCannotBePinned() {
+    void shouldReportPinningFailure() {
         assertThat(CpuAffinity.set(CpuSet.of(1023))).isNotEmpty();
         assertThat(CpuAffinity.set(CpuSet.of(2_000))).isNotEmpty();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
+import io.fizeau.core.transport.ThreadRoleKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -14,19 +15,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DriverCpusTest {
-    private static final ThreadRole SENDER = new ThreadRole("sender", ThreadRole.Kind.DRIVER, true);
-    private static final ThreadRole CONDUCTOR = new ThreadRole("conductor", ThreadRole.Kind.HOUSEKEEPING, false);
+    private static final ThreadRole SENDER = new ThreadRole("sender", ThreadRoleKind.DRIVER, true);
+    private static final ThreadRole CONDUCTOR = new ThreadRole("conductor", ThreadRoleKind.HOUSEKEEPING, false);
     private static final CpuSet EIGHT = CpuSet.parse("0-7");
 
     @Test
-    void shouldGiveBothEndsDisjointCpusAndUseTheSiblingsOfMeasuringThreadsLast() {
+    void shouldAssignDisjointCpusAndUseSmtSiblingsLast() {
         final CpuPlacement placement = new CpuPlacement(OptionalInt.of(1), OptionalInt.of(2));
         final IntFunction<CpuSet> smt = cpu -> CpuSet.of(cpu % 4, cpu % 4 + 4);
 
-        assertThat(placement.spare(true, EIGHT, CpuSet::of)).containsExactly(3, 5, 7);
-        assertThat(placement.spare(false, EIGHT, CpuSet::of)).containsExactly(4, 6, 0);
-        assertThat(placement.spare(true, EIGHT, smt)).containsExactly(3, 4, 5);
-        assertThat(placement.spare(false, EIGHT, smt)).containsExactly(0, 7, 6);
+        assertThat(placement.spareCpus(true, EIGHT, CpuSet::of)).containsExactly(3, 5, 7);
+        assertThat(placement.spareCpus(false, EIGHT, CpuSet::of)).containsExactly(4, 6, 0);
+        assertThat(placement.spareCpus(true, EIGHT, smt)).containsExactly(3, 4, 5);
+        assertThat(placement.spareCpus(false, EIGHT, smt)).containsExactly(0, 7, 6);
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.core.transport.ThreadRole;
+import io.fizeau.core.transport.ThreadRoleKind;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TransportNotesTest {
     @ParameterizedTest
     @CsvSource({
-        "aeron-udp?threading=invoker&driverIdle=spin, invoker, , 0, none",
-        "aeron-udp?threading=shared+crc32c, shared, , 1, 1 shared",
-        "aeron-udp?threading=shared-network&driverIdle=spin, shared-network, 1, 1, 1 conductor; 1 shared-network spinning",
-        "aeron-udp?threading=dedicated, dedicated, 2, 2, 1 conductor; 1 receiver spinning; 1 sender spinning",
+        "aeron-udp?driverThreading=invoker&driverIdle=spin, invoker, , 0, none",
+        "aeron-udp?driverThreading=shared+crc32c, shared, , 1, 1 shared",
+        "aeron-udp?driverThreading=shared-network&driverIdle=spin, shared-network, 1, 1, 1 conductor; 1 shared-network spinning",
+        "aeron-udp?driverThreading=dedicated, dedicated, 2, 2, 1 conductor; 1 receiver spinning; 1 sender spinning",
         "aeron-ipc, shared, , 0, 1 shared",
-        "tcp-nio?driving=own, , , 1, 1 event-loop"
+        "tcp-nio?threading=internal, , , 1, 1 event-loop"
     })
     void shouldRecordTheThreadsThatATransportDeclares(
             final String spec, final String mode, final String spinning, final int messageThreads, final String roles) {
@@ -36,7 +36,7 @@ class TransportNotesTest {
             assertThat(notes.getOrDefault("serverTransportThreads", "").replaceAll(" on CPU [^;]*", ""))
                     .isEqualTo(roles);
             assertThat(threads.nodeThreads())
-                    .filteredOn(thread -> thread.role().kind() != ThreadRole.Kind.HOUSEKEEPING)
+                    .filteredOn(thread -> thread.role().kind() != ThreadRoleKind.HOUSEKEEPING)
                     .hasSize(messageThreads);
         }
     }

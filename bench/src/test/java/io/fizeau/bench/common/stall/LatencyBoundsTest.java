@@ -3,7 +3,7 @@ package io.fizeau.bench.common.stall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.fizeau.core.latency.LatencyRecorder;
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
 import java.util.stream.LongStream;
@@ -97,7 +97,7 @@ class LatencyBoundsTest {
         final StallLog client = new StallLog(new long[] {200, 600, 1_000, 1_500}, 180);
         final StallWindow window = new StallWindow(StallLog.union(client, server, false), 0, 2_000);
 
-        final LatencyBounds bounds = LatencyBounds.ofClosedLoop(raw.take(), slow, window);
+        final LatencyBounds bounds = LatencyBounds.ofClosedLoop(raw.drain(), slow, window);
 
         assertThat(bounds.low().maxNs()).isEqualTo(400);
         assertThat(bounds.high().maxNs()).isEqualTo(1_000);

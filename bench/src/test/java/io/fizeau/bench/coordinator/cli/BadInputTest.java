@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
+import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.core.registry.PluginLoader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a user gets wrong is one line on standard error that names it, and exit status 2. */
+/** Tests that invalid input yields exit status 2 and a one-line error that names it. */
 class BadInputTest {
     @TempDir
     Path home;
 
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final PrintStream errBefore = System.err;
+    private final PrintStream originalErr = System.err;
 
     @BeforeEach
     void captureErrors() {
@@ -35,7 +35,7 @@ class BadInputTest {
 
     @AfterEach
     void restore() {
-        System.setErr(errBefore);
+        System.setErr(originalErr);
         System.clearProperty(PluginLoader.PROPERTY);
     }
 
@@ -72,9 +72,9 @@ class BadInputTest {
                 "run --profile overview --suites roundtrip --impair loss=1% | only to suites that need a link",
                 "run --server-manifest none.json                         | has no effect without --server",
                 "run --transports tcp-nio --server 127.0.0.1:4000 --server-manifest none.json | none.json cannot be read",
-                "run --rates 0                                        | rate=0 must be from one message",
-                "run --rates -5                                       | rate=-5 must be from one message",
-                "run --rates 5G                                       | rate=5G is no number of messages",
+                "run --rates 0                                        | rate=0 must be from 0.001",
+                "run --rates -5                                       | rate=-5 must be from 0.001",
+                "run --rates 5G                                       | rate=5G is not a rate in messages",
                 "run --rates 2000M                                    | to 1000000000 messages",
                 "run --suites openloop --transports tcp-nio -- -p arrivals=uniform  | constant, poisson, burst:N",
                 "run --suites openloop --transports tcp-nio -- -p deadline=1        | deadline=1",
@@ -84,7 +84,7 @@ class BadInputTest {
                 "run --suites roundtrip --transports tcp-nio -- -p clientCpu=99999 | clientCpu=99999 is not among the processors",
                 "run --suites throughput --transports tcp-nio -- -p sends=some      | sends=some",
                 "run --suites connections --transports tcp-nio -- -p receivers=20001 | receivers=20001",
-                "run --suites connections --transports tcp-nio -- -p underWay=0      | underWay=0",
+                "run --suites connections --transports tcp-nio -- -p inFlight=0      | inFlight=0",
                 "run --suites openloop --transports tcp-nio --sizes 9999999         | 9999999 B",
                 "run --precision much                                 | --precision much",
                 "show nowhere --trace                                 | nowhere",
@@ -119,7 +119,7 @@ class BadInputTest {
                 "list --nonsense                                      | --nonsense",
                 "serve                                                | --transport",
                 "serve --transport nope                               | tcp-nio",
-                "serve --transport inproc                             | does not leave its process",
+                "serve --transport inproc                             | is an in-process transport",
                 "serve --transport tcp-nio --for soon                 | --for soon",
                 "serve --transport tcp-nio --bind here                | host:port",
                 "serve --transport tcp-nio --bind 127.0.0.1:99999     | 65535",
@@ -134,28 +134,28 @@ class BadInputTest {
                 "doctor --self-test --format xml                      | xml",
                 "lits                                                 | list",
             })
-    void shouldBeAnsweredInOneLine(String arguments, String named) {
-        assertRefused(named, arguments.strip().split(" +"));
+    void shouldRejectWithOneLineError(String arguments, String expectedText) {
+        assertRejected(expectedText, arguments.strip().split(" +"));
     }
 
     @Test
-    void shouldBeAnsweredInOneLineForAPluginThatIsMissing() {
-        assertRefused(
+    void shouldRejectMissingPlugin() {
+        assertRejected(
                 "does not exist", "list", "--plugin", home.resolve("none.jar").toString());
     }
 
     @Test
-    void shouldBeAnsweredInOneLineForHalfAPlugin() throws IOException {
-        Path whole = PluginJar.of(home, PluginJar.Plugged.class);
-        byte[] bytes = Files.readAllBytes(whole);
-        Path half = Files.write(home.resolve("half.jar"), Arrays.copyOf(bytes, bytes.length / 2));
+    void shouldRejectTruncatedPlugin() throws IOException {
+        Path complete = PluginJar.of(home, PluginJar.Plugged.class);
+        byte[] bytes = Files.readAllBytes(complete);
+        Path truncated = Files.write(home.resolve("half.jar"), Arrays.copyOf(bytes, bytes.length / 2));
 
-        assertRefused("is not a whole jar", "list", "--plugin", half.toString());
+        assertRejected("is not a whole jar", "list", "--plugin", truncated.toString());
     }
 
     @Test
-    void shouldBeAnsweredInOneLineForAPluginWithoutATransport() throws IOException {
-        assertRefused(
+    void shouldRejectPluginWithoutTransport() throws IOException {
+        assertRejected(
                 "provides no transport",
                 "list",
                 "--plugin",
@@ -163,36 +163,37 @@ class BadInputTest {
     }
 
     @Test
-    void shouldBeAnsweredInOneLineForAPluginThatThrows() throws IOException {
-        assertRefused(
+    void shouldRejectPluginThatThrows() throws IOException {
+        assertRejected(
                 "no licence",
                 "list",
                 "--plugin",
                 PluginJar.of(home, PluginJar.Throwing.class).toString());
     }
 
-    /** Agrona is part of the interface, so a plug-in cannot have its own. */
+    /** Agrona is part of the SPI, so a plug-in cannot bring its own version. */
     @Test
-    void shouldBeAnsweredInOneLineForAPluginWithAnotherAgrona() throws IOException {
-        Path folder = Files.createDirectory(home.resolve("lib"));
-        PluginJar.of(folder, PluginJar.Plugged.class);
-        PluginJar.agrona(folder.resolve("agrona-1.0.0.jar"), "1.0.0");
+    void shouldRejectPluginWithDifferentAgronaVersion() throws IOException {
+        Path directory = Files.createDirectory(home.resolve("lib"));
+        PluginJar.of(directory, PluginJar.Plugged.class);
+        PluginJar.agrona(directory.resolve("agrona-1.0.0.jar"), "1.0.0");
 
-        assertRefused("brings Agrona 1.0.0, and all plug-ins share Agrona 2.", "list", "--plugin", folder.toString());
+        assertRejected(
+                "brings Agrona 1.0.0, and all plug-ins share Agrona 2.", "list", "--plugin", directory.toString());
     }
 
     @Test
-    void shouldBeAnsweredInOneLineForAnotherSideThatIsNoBenchmarksJar() throws IOException {
+    void shouldRejectBaselineThatIsNotABenchmarksJar() throws IOException {
         String plugin = PluginJar.of(home, PluginJar.Plugged.class).toString();
 
-        assertRefused("is no benchmarks.jar", "run", "--against", plugin);
+        assertRejected("is no benchmarks.jar", "run", "--against", plugin);
     }
 
     @Test
-    void shouldBeAnsweredInOneLineForAnotherSideThatIsNoJar() throws IOException {
+    void shouldRejectBaselineThatIsNotAJar() throws IOException {
         Path text = Files.writeString(home.resolve("text.jar"), "text");
 
-        assertRefused(
+        assertRejected(
                 "is not a whole jar",
                 "run",
                 "--against",
@@ -202,7 +203,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldListAPluginThatIsWhole() throws IOException {
+    void shouldListValidPlugin() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         int status = execute(
@@ -214,13 +215,15 @@ class BadInputTest {
 
         assertThat(status).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .contains("plugged", "can run here", "cross-process", "driving=auto");
+                .contains("plugged", "can run here", "cross-process", "threading=auto");
     }
 
-    private void assertRefused(String named, String... arguments) {
+    private void assertRejected(String expectedText, String... arguments) {
         int status = execute(new ByteArrayOutputStream(), arguments);
 
-        assertThat(err.toString(StandardCharsets.UTF_8).strip()).contains(named).hasLineCount(1);
+        assertThat(err.toString(StandardCharsets.UTF_8).strip())
+                .contains(expectedText)
+                .hasLineCount(1);
         assertThat(status).isEqualTo(2);
     }
 

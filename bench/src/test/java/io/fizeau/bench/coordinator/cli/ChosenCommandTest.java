@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
+import io.fizeau.bench.common.settings.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plans the commands that {@code fizeau choose} suggests. {@code NextRunTest} checks that the file holds its output. */
+/** Plans the commands that {@code fizeau choose} suggests. {@code NextRunPlannerTest} checks that the file holds its output. */
 class ChosenCommandTest {
     private static final Path COMMANDS = Path.of("..", "results", "src", "test", "resources", "choose", "commands.txt");
 
@@ -29,7 +29,7 @@ class ChosenCommandTest {
     Path home;
 
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final PrintStream errBefore = System.err;
+    private final PrintStream originalErr = System.err;
 
     @BeforeEach
     void captureErrors() {
@@ -38,7 +38,7 @@ class ChosenCommandTest {
 
     @AfterEach
     void restore() {
-        System.setErr(errBefore);
+        System.setErr(originalErr);
     }
 
     static Stream<String> commands() throws IOException {
@@ -49,14 +49,14 @@ class ChosenCommandTest {
     @MethodSource("commands")
     void shouldPlanTheSuggestedCommand(final String command) {
         assertThat(command).startsWith("./fizeau ");
-        final List<String> words = new ArrayList<>(Arrays.stream(command.split(" "))
+        final List<String> arguments = new ArrayList<>(Arrays.stream(command.split(" "))
                 .skip(1)
                 .map(word -> word.replace("'", ""))
                 .toList());
-        words.add(1, "--dry-run");
+        arguments.add(1, "--dry-run");
 
         final PrintStream out = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-        final int status = FizeauCommand.execute(new LaunchSettings(home, new Terminal(out, false, 120), words));
+        final int status = FizeauCommand.execute(new LaunchSettings(home, new Terminal(out, false, 120), arguments));
 
         final String errors = err.toString(StandardCharsets.UTF_8);
         assumeFalse(errors.contains("no link can"), errors);

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
+import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.ByteArrayOutputStream;
@@ -16,15 +16,15 @@ import java.util.List;
 /** The result of a command with {@code --dry-run}, executed in this JVM. */
 record DryRun(int status, String out, String err) {
     static DryRun of(Path home, List<String> arguments) {
-        List<String> words = new ArrayList<>(arguments);
-        words.add(1, "--dry-run");
+        List<String> command = new ArrayList<>(arguments);
+        command.add(1, "--dry-run");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         PrintStream originalErr = System.err;
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
         try {
             Terminal terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), false, 120);
-            int status = FizeauCommand.execute(new LaunchSettings(home, terminal, words));
+            int status = FizeauCommand.execute(new LaunchSettings(home, terminal, command));
             return new DryRun(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         } finally {
             System.setErr(originalErr);

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
+import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The command line in a process of its own, with this test's class path. */
+/** Runs the CLI in a child process with the test class path. */
 final class FizeauProcess implements AutoCloseable {
-    private static final long MOST_S = 240;
+    private static final long TIMEOUT_SECONDS = 240;
 
     private final Process process;
     private final Path out;
@@ -31,19 +31,19 @@ final class FizeauProcess implements AutoCloseable {
         return start(home, ProcessBuilder::new, arguments);
     }
 
-    /** With flags for its JVM. */
+    /** Starts the CLI with additional JVM flags. */
     static FizeauProcess start(Path home, List<String> flags, String... arguments) throws IOException {
         return start(
                 home,
                 command -> {
-                    List<String> flagged = new ArrayList<>(command);
-                    flagged.addAll(1, flags);
-                    return new ProcessBuilder(flagged);
+                    List<String> withFlags = new ArrayList<>(command);
+                    withFlags.addAll(1, flags);
+                    return new ProcessBuilder(withFlags);
                 },
                 arguments);
     }
 
-    /** As another program starts it, which is given its command. */
+    /** Starts the CLI through a function that wraps or modifies the command. */
     static FizeauProcess start(Path home, Function<List<String>, ProcessBuilder> starter, String... arguments)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(
@@ -66,10 +66,10 @@ final class FizeauProcess implements AutoCloseable {
         return new FizeauProcess(process, out, err);
     }
 
-    /** Waits for the end and gives the exit status. What it runs takes seconds, and minutes on a busy machine. */
+    /** Waits for the process and returns its exit status. The timeout is long enough for a busy host. */
     int exitStatus() throws InterruptedException {
-        if (!process.waitFor(MOST_S, TimeUnit.SECONDS)) {
-            throw new AssertionError("still running after " + MOST_S + " s:\n" + out() + err());
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            throw new AssertionError("still running after " + TIMEOUT_SECONDS + " s:\n" + out() + err());
         }
         return process.exitValue();
     }
@@ -78,7 +78,7 @@ final class FizeauProcess implements AutoCloseable {
         return text(out);
     }
 
-    /** Without the options that the build gives to all JVMs. */
+    /** Returns stderr without the JVM's notice about JAVA_TOOL_OPTIONS. */
     String err() {
         return text(err).replaceAll("(?m)^Picked up .*\\R", "");
     }
@@ -93,8 +93,8 @@ final class FizeauProcess implements AutoCloseable {
                 .waitFor();
     }
 
-    /** Fails if one of them stays. Those whose parent has ended are there until somebody else asks how they ended. */
-    static void assertGone(List<ProcessHandle> processes) {
+    /** Asserts that all processes exit. Orphans remain as zombies until they are reaped, so this polls. */
+    static void assertExited(List<ProcessHandle> processes) {
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
     }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run whose folder is on a disk of a megabyte that somebody else fills up. */
+/** Tests a run whose folder is on a 1 MB file system that another process fills. */
 @Timeout(300)
 class FullDiskIT {
     private static final String MOUNT = "mount -t tmpfs -o size=1m tmpfs results/runs && ";
 
-    /** Fills the disk once the first fork is kept, and takes the run folder away from it at the end. */
+    /** Fills the disk after the first fork is saved, and finally copies the run folder out of the mount. */
     private static final String FILL_AND_RUN = MOUNT
             + "{ until [ -s results/runs/*/jmh.json ]; do sleep 0.05; done; cat /dev/zero >results/runs/filler; } 2>&1 & "
             + "\"$@\"; status=$?; rm results/runs/filler; cp -r results/runs/* kept; exit $status";
@@ -32,7 +32,7 @@ class FullDiskIT {
     Path home;
 
     @BeforeEach
-    void needNamespaces() throws IOException, InterruptedException {
+    void requireNamespaces() throws IOException, InterruptedException {
         Files.createDirectories(home.resolve("results/runs"));
         assumeTrue(
                 inNamespace(MOUNT + "true", List.of()).start().waitFor() == 0,
@@ -40,24 +40,24 @@ class FullDiskIT {
     }
 
     @Test
-    void shouldKeepWhatWasMeasuredAndSayWhyItStopped() throws IOException, InterruptedException {
+    void shouldKeepResultsAndReportWhyItStopped() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = FizeauProcess.start(home, command -> inNamespace(FILL_AND_RUN, command), run())) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(4);
             assertThat(fizeau.out()).contains("INCOMPLETE: cannot write ", "No space left on device");
         }
-        Path kept = home.resolve("kept");
+        Path savedRun = home.resolve("kept");
         JsonNode manifest =
-                new ObjectMapper().readTree(kept.resolve("manifest.json").toFile());
+                new ObjectMapper().readTree(savedRun.resolve("manifest.json").toFile());
         assertThat(manifest.get("complete").asBoolean()).isFalse();
         assertThat(manifest.get("incompleteReason").asText())
                 .matches("stopped after \\d+ of 50 forks: cannot write .*: No space left on device");
         assertThat(manifest.get("forks"))
                 .hasSizeGreaterThanOrEqualTo(2)
                 .allSatisfy(fork -> assertThat(new ObjectMapper()
-                                .readTree(
-                                        kept.resolve(fork.get("file").asText()).toFile()))
+                                .readTree(savedRun.resolve(fork.get("file").asText())
+                                        .toFile()))
                         .hasSize(1));
-        try (Stream<Path> files = Files.walk(kept)) {
+        try (Stream<Path> files = Files.walk(savedRun)) {
             assertThat(files).noneMatch(file -> file.toString().endsWith(".tmp"));
         }
     }

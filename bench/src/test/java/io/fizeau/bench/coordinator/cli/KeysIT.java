@@ -2,7 +2,7 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.keys.KeyFolder;
+import io.fizeau.transports.keys.KeyDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ class KeysIT {
         List<String> secrets = secretsOf(keys);
         assertThat(run).doesNotContain(secrets);
         try (Stream<Path> files = Files.walk(home.resolve("results"))) {
-            // A byte is a character here, so that the key itself is found as well as any text of it.
+            // ISO 8859-1 maps bytes to characters, so both raw and encoded keys are found.
             assertThat(files.filter(Files::isRegularFile))
                     .hasSizeGreaterThanOrEqualTo(5)
                     .allSatisfy(file -> assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
@@ -70,7 +70,10 @@ class KeysIT {
             throws Exception {
         Function<List<String>, ProcessBuilder> withKeys = arguments -> {
             ProcessBuilder builder = new ProcessBuilder(arguments);
-            builder.environment().put(KeyFolder.VARIABLE, home.resolve("absent").toString());
+            builder.environment()
+                    .put(
+                            KeyDirectory.ENVIRONMENT_VARIABLE,
+                            home.resolve("absent").toString());
             return builder;
         };
         try (FizeauProcess fizeau = FizeauProcess.start(home, withKeys, command.split(" "))) {

@@ -50,7 +50,7 @@ class LauncherIT {
         runTool("javac", "-proc:none", "-d", classes, source.toString());
         runTool("jar", "--create", "--file", jar.toString(), "-C", classes, ".");
         Files.copy(jar, jar.resolveSibling("results.jar"));
-        // Another user has to get there.
+        // Make the tree accessible to another user.
         sh(Map.of(), "chmod -R a+rX . && chmod a+x tree/fizeau");
     }
 
@@ -61,13 +61,13 @@ class LauncherIT {
 
     @Test
     void shouldFindDuckDbWithTheRealJars() throws IOException, InterruptedException {
-        Ended ended = sh(Map.of("SOURCES", Path.of("..").toAbsolutePath().toString()), """
+        ShellResult result = sh(Map.of("SOURCES", Path.of("..").toAbsolutePath().toString()), """
                 ln -sf "$SOURCES/bench/target/benchmarks.jar" "$SOURCES/results/target/results.jar" tree/lib &&
                 tree/fizeau export "$SOURCES/results/reference/before.zip" &&
                 tree/fizeau query --format csv 'select count(*) as n from runs'
                 """);
 
-        assertThat(ended.out()).as(ended.err()).endsWith("n\r\n1\r\n");
+        assertThat(result.out()).as(result.err()).endsWith("n\r\n1\r\n");
     }
 
     @Test
@@ -76,28 +76,29 @@ class LauncherIT {
                 sh(Map.of("LC_ALL", "C.UTF-8"), "locale charmap").out().contains("UTF-8"),
                 "this system has no locale C.UTF-8");
 
-        Ended ended = sh(Map.of("LC_ALL", "C"), "tree=$(printf 'f\\303\\251') && mv tree $tree && $tree/fizeau show");
+        ShellResult result =
+                sh(Map.of("LC_ALL", "C"), "tree=$(printf 'f\\303\\251') && mv tree $tree && $tree/fizeau show");
 
-        assertThat(ended.out()).contains("tree exists true");
-        assertThat(ended.status()).as(ended.err()).isZero();
+        assertThat(result.out()).contains("tree exists true");
+        assertThat(result.status()).as(result.err()).isZero();
     }
 
     @Test
-    void shouldSayThatJavaDoesNotStartAndWhy() throws IOException, InterruptedException {
-        Ended ended = sh(Map.of("JAVA_TOOL_OPTIONS", "-Dnothing=1"), "ulimit -v 1000000 && tree/fizeau show");
+    void shouldReportWhyJavaDoesNotStart() throws IOException, InterruptedException {
+        ShellResult result = sh(Map.of("JAVA_TOOL_OPTIONS", "-Dnothing=1"), "ulimit -v 1000000 && tree/fizeau show");
 
-        assertThat(ended.err())
+        assertThat(result.err())
                 .contains("does not start: ", "ulimit -v is 1000000 KiB")
                 .doesNotContain("was found", "Picked up");
-        assertThat(ended.status()).isEqualTo(2);
+        assertThat(result.status()).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"run", "sweep", "serve", "doctor", "check"})
     void shouldSetNoTuningFlagsForACommandThatMeasures(String command) throws IOException, InterruptedException {
-        Ended ended = sh(Map.of(), "tree/fizeau " + command);
+        ShellResult result = sh(Map.of(), "tree/fizeau " + command);
 
-        assertThat(ended.out()).as(ended.err()).contains("--add-opens").doesNotContain(" -X");
+        assertThat(result.out()).as(result.err()).contains("--add-opens").doesNotContain(" -X");
     }
 
     @Test
@@ -106,26 +107,26 @@ class LauncherIT {
     }
 
     @Test
-    void shouldLeaveTheCollectorToAUserWhoChoosesOneForEveryJava() throws IOException, InterruptedException {
-        Ended ended = sh(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC"), "tree/fizeau show");
+    void shouldRespectCollectorFromJavaToolOptions() throws IOException, InterruptedException {
+        ShellResult result = sh(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseParallelGC"), "tree/fizeau show");
 
-        assertThat(ended.status()).as(ended.out() + ended.err()).isZero();
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
     }
 
     @Test
-    void shouldKeepCachesInTheHomeOfAUserWhomTheSystemDoesNotKnow() throws IOException, InterruptedException {
+    void shouldUseHomeForCachesOfUnknownUser() throws IOException, InterruptedException {
         String user = "setpriv --reuid=" + ANOTHER_USER + " --regid=" + ANOTHER_USER + " --clear-groups ";
         assumeTrue(sh(Map.of(), user + "true").status() == 0, "needs root and setpriv, to become another user");
         assumeTrue(sh(Map.of(), "id -un " + ANOTHER_USER).status() != 0, "there is a user " + ANOTHER_USER);
         Path home = Files.createDirectory(directory.resolve("home"));
         sh(Map.of(), "chmod 777 home");
 
-        Ended ended = sh(Map.of("HOME", home.toString()), user + "tree/fizeau show");
+        ShellResult result = sh(Map.of("HOME", home.toString()), user + "tree/fizeau show");
 
-        assertThat(ended.out()).as(ended.err()).contains("home " + home + "\n", "caches " + home + "/.cache\n");
+        assertThat(result.out()).as(result.err()).contains("home " + home + "\n", "caches " + home + "/.cache\n");
     }
 
-    private Ended sh(Map<String, String> environment, String script) throws IOException, InterruptedException {
+    private ShellResult sh(Map<String, String> environment, String script) throws IOException, InterruptedException {
         Path out = Files.createTempFile("launcher", ".out");
         Path err = Files.createTempFile("launcher", ".err");
         try {
@@ -137,7 +138,7 @@ class LauncherIT {
             builder.environment().put("FIZEAU_JAVA", System.getProperty("java.home"));
             builder.environment().putAll(environment);
             int status = builder.start().waitFor();
-            return new Ended(status, text(out), text(err));
+            return new ShellResult(status, text(out), text(err));
         } finally {
             Files.delete(out);
             Files.delete(err);
@@ -148,6 +149,6 @@ class LauncherIT {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
-    /** How a command ended, and what it said. */
-    private record Ended(int status, String out, String err) {}
+    /** The exit status and output of a command. */
+    private record ShellResult(int status, String out, String err) {}
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs over a bad link, in a network namespace that they make themselves. */
+/** Tests runs over an impaired link in their own network namespace. */
 @Timeout(300)
 class LinkRunIT {
     @TempDir
@@ -33,12 +33,12 @@ class LinkRunIT {
     }
 
     @Test
-    void shouldMeasureOverTheLinkAndKeepWhatItDid() throws IOException, InterruptedException {
+    void shouldMeasureOverLinkAndRecordItsCounters() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home,
                 "run",
                 "--impair",
-                // Enough that some are lost however few are sent.
+                // High enough to lose packets even if few are sent.
                 "loss=10%:delay=2ms",
                 "--suites",
                 "LossRecoveryBenchmark.closed",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server that is killed under an open loop: the run ends soon, is marked, and keeps what it had. */
+/** Tests that killing the server during an open loop fails the fork promptly and keeps the earlier results. */
 @Timeout(300)
 class LostServerRunIT {
     private static final String SERVER = "ServerMain";
@@ -26,7 +26,7 @@ class LostServerRunIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"tcp-nio", "aeron-ipc"})
-    void shouldEndMarkedWithTheForksThatItHad(String transport) throws IOException, InterruptedException {
+    void shouldFailForkAndKeepEarlierResults(String transport) throws IOException, InterruptedException {
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home,
                 "run",
@@ -56,7 +56,7 @@ class LostServerRunIT {
                             () -> server(fizeau.handle()).filter(server -> server.pid() != first.pid()),
                             Optional::isPresent)
                     .orElseThrow();
-            // Into its iteration, as a rule; before it, the fork fails as well.
+            // This usually hits the iteration; an earlier kill fails the fork too.
             await().pollDelay(Duration.ofSeconds(2)).until(() -> true);
 
             second.destroyForcibly();
@@ -79,7 +79,7 @@ class LostServerRunIT {
                 .findFirst();
     }
 
-    /** All of it: what the JDK tells ends after 4,096 bytes, in the middle of a long class path. */
+    /** Reads the full command line. The JDK truncates it after 4,096 bytes, within a long class path. */
     private static String commandLine(ProcessHandle process) {
         try {
             return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));

@@ -19,8 +19,8 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.keys.KeyFolder;
-import io.fizeau.transports.keys.KeyMaker;
+import io.fizeau.transports.keys.KeyDirectory;
+import io.fizeau.transports.keys.KeyDirectoryGenerator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +59,7 @@ class MemoryBudgetIT {
 
     @BeforeAll
     static void createKeys() {
-        KeyMaker.makeIfAbsent(home.resolve("keys"));
+        KeyDirectoryGenerator.generateIfAbsent(home.resolve("keys"));
     }
 
     static Stream<String> specs() {
@@ -72,7 +72,7 @@ class MemoryBudgetIT {
     }
 
     private static String keys(List<Option<?>> options) {
-        return options.contains(KeyFolder.KEYS) ? "?keys=" + home.resolve("keys") : "";
+        return options.contains(KeyDirectory.KEYS) ? "?keys=" + home.resolve("keys") : "";
     }
 
     /** Finds buffers that the budget does not count: the peers stay connected, and send more than the heap holds. */

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code fizeau new} creates is built by Maven, with the conformance kit as its test, and measured. */
+/** Tests that a project from {@code fizeau new} builds with Maven, passes the TCK, and can be measured. */
 @Timeout(600)
 class NewProjectIT {
-    private static final long BUILD_S = 400;
+    private static final long BUILD_TIMEOUT_SECONDS = 400;
 
     @TempDir
     Path home;
@@ -32,14 +32,14 @@ class NewProjectIT {
         String build = build(project);
 
         assertThat(build).contains("BUILD SUCCESS");
-        // The kit ran: some of its tests do not suit such a transport, and others passed.
+        // The TCK ran: tests that do not apply were skipped, and the others passed.
         String report = Files.readString(project.resolve("target/surefire-reports/example." + type + "Test.txt"));
         assertThat(report).contains("Failures: 0, Errors: 0").containsPattern("Tests run: [1-9]\\d");
 
-        String[] measured = {
+        String[] runArguments = {
             "run", "--plugin", project.toString(), "--transports", spec, "--rounds", "1", "--skip-tck", "--"
         };
-        run(Stream.concat(Stream.of(measured), Stream.of("-wi", "1", "-w", "100ms", "-i", "1", "-r", "100ms"))
+        run(Stream.concat(Stream.of(runArguments), Stream.of("-wi", "1", "-w", "100ms", "-i", "1", "-r", "100ms"))
                 .toArray(String[]::new));
         JsonNode results =
                 new ObjectMapper().readTree(Files.readString(runFolder().resolve("jmh.json")));
@@ -65,7 +65,7 @@ class NewProjectIT {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(BUILD_S, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(BUILD_TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         } finally {
             process.destroyForcibly();
         }

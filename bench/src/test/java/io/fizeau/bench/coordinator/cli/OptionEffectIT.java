@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class OptionEffectIT {
     /** A value of each key that differs from its default. */
     private static final Map<String, String> VALUES = Map.ofEntries(
-            Map.entry("transports", "arq-selective?window=7"),
+            Map.entry("transports", "arq-selective?windowDatagrams=7"),
             Map.entry("sizes", "77"),
             Map.entry("rates", "333"),
             Map.entry("impair", "delay=7ms"),
@@ -72,7 +72,7 @@ class OptionEffectIT {
 
     /** Options that must show in at least one row. */
     private static final Map<String, String> IN_SOME_ROW =
-            Map.of("transports", "window=7", "sizes", "77 B", "rates", "333/s", "plugin", "plugged");
+            Map.of("transports", "windowDatagrams=7", "sizes", "77 B", "rates", "333/s", "plugin", "plugged");
 
     @TempDir
     Path home;
@@ -124,16 +124,16 @@ class OptionEffectIT {
             case "PLUGIN" -> PluginJar.of(home, PluginJar.Plugged.class).toString();
             case "JDK" -> Integer.toString(Runtime.version().feature());
             case "MANIFEST" ->
-                Files.writeString(home.resolve("server.json"), "{\"schema\": \"fizeau.far/1\"}")
+                Files.writeString(home.resolve("server.json"), "{\"schema\": \"fizeau.remote/1\"}")
                         .toString();
             default -> VALUES.get(key);
         };
     }
 
     private DryRun dryRun(String command, Map<String, String> options, Map<String, OptionSpec> keys) {
-        List<String> words = new ArrayList<>(List.of(command));
-        options.forEach((key, value) -> words.add(keys.get(key).longestName() + '=' + value));
-        return DryRun.of(home, words);
+        List<String> arguments = new ArrayList<>(List.of(command));
+        options.forEach((key, value) -> arguments.add(keys.get(key).longestName() + '=' + value));
+        return DryRun.of(home, arguments);
     }
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ class OptionEffectIT {
                 "--suites balancing --server thread | --server thread does not apply to suite balancing",
                 "--suites roundtrip,balancing --server thread | does not apply to suite balancing",
                 "--suites codecs --sizes 64 | --sizes does not apply to the selected suites (codecs)",
-                "--suites ConnectionBenchmark.fannedOut --rates 1k | --rates does not apply",
+                "--suites ConnectionBenchmark.fanOut --rates 1k | --rates does not apply",
                 "--suites losses --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
                 "--suites losses --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
                 "--hosts localhost,b --server thread | cannot be combined with --hosts",

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.Plan;
+import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteTrait;
 import io.fizeau.results.suite.Suites;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  */
 @Timeout(240)
 class OptionPairsIT {
-    private static final String OWN_VERSION = System.getProperty("java.version");
+    private static final String CURRENT_JAVA_VERSION = System.getProperty("java.version");
 
     /** The values of each factor, as lines of an experiment file; the first is the default. */
     private static final List<List<String>> FACTORS = List.of(
@@ -121,7 +122,7 @@ class OptionPairsIT {
     /** Reduces a suite to one scenario of its first benchmark. */
     private static List<String> arguments(Path directory, Suite suite, List<String> combination) throws IOException {
         BenchmarkListEntry benchmark = BenchmarkEntries.installed().values().stream()
-                .filter(entry -> suite.holds(entry.getUsername()))
+                .filter(entry -> suite.containsBenchmark(entry.getUsername()))
                 .findFirst()
                 .orElseThrow();
         Map<String, String[]> params = benchmark.getParams().orElse(Map.of());
@@ -133,25 +134,25 @@ class OptionPairsIT {
                             .filter(spec -> spec.startsWith("tcp"))
                             .findFirst()
                             .orElseThrow());
-        } else if (suite.defaultBaseline() == Suite.DefaultBaseline.WITHOUT_LAYERS && params.containsKey("transport")) {
+        } else if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS && params.containsKey("transport")) {
             lines.set(1, combination.get(1) + "+crc32c");
         }
         if (params.containsKey("messageBytes")) {
             lines.add("sizes: 256");
         }
         if (suite.plan().isOverLink()
-                && !suite.plan().has(Plan.Trait.REPLACES_IMPAIRMENT)
+                && !suite.plan().has(SuiteTrait.REPLACES_IMPAIRMENT)
                 && combination.get(0).isEmpty()) {
             lines.add("impair: delay=2ms");
         }
         Path file = Files.write(directory.resolve("pairs.yaml"), lines);
-        List<String> words = new ArrayList<>(List.of("run", file.toString(), "--", "-wi", "0", "-r", "300ms"));
+        List<String> arguments = new ArrayList<>(List.of("run", file.toString(), "--", "-wi", "0", "-r", "300ms"));
         params.forEach((name, values) -> {
             if (values.length > 1 && !List.of("transport", "messageBytes").contains(name)) {
-                words.addAll(List.of("-p", name + '=' + values[0]));
+                arguments.addAll(List.of("-p", name + '=' + values[0]));
             }
         });
-        return words;
+        return arguments;
     }
 
     @ParameterizedTest
@@ -178,8 +179,9 @@ class OptionPairsIT {
     private static void check(JsonNode fork, List<String> combination) {
         JsonNode notes = fork.path("notes");
         JsonNode params = fork.path("params");
-        String version =
-                combination.get(3).isEmpty() ? OWN_VERSION : combination.get(3).substring("java: ".length());
+        String version = combination.get(3).isEmpty()
+                ? CURRENT_JAVA_VERSION
+                : combination.get(3).substring("java: ".length());
         String collector = Stream.of("G1", "Parallel")
                 .filter(combination.get(2)::contains)
                 .findFirst()

@@ -3,11 +3,11 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +20,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Packs a class of these tests as somebody's plug-in. */
+/** Packs a test class as a plug-in jar. */
 final class PluginJar {
     private static final String SERVICE = "META-INF/services/" + Transport.class.getName();
 
@@ -50,7 +50,7 @@ final class PluginJar {
         return jar;
     }
 
-    /** Packs what is taken for a version of Agrona. */
+    /** Writes a fake Agrona jar with the given version. */
     static void agrona(Path jar, String version) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -79,8 +79,8 @@ final class PluginJar {
         }
 
         @Override
-        public DrivingSupport driving(Settings settings) {
-            return DrivingSupport.BOTH;
+        public ThreadingSupport threadingSupport(Settings settings) {
+            return ThreadingSupport.BOTH;
         }
 
         @Override

@@ -20,7 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plug-ins made of copies of this test's classes: so a plug-in may bring libraries that Fizeau has too. */
+/**
+ * Tests plug-ins built from copies of this test's classes, to verify that a plug-in may bring libraries that Fizeau
+ * also has.
+ */
 class PluginsTest {
     private static final NodeContext CONTEXT = NodeContext.named("test", error -> {});
 
@@ -28,19 +31,19 @@ class PluginsTest {
     Path home;
 
     @Test
-    void shouldTakeWhatThePluginBringsBeforeWhatFizeauHas() throws IOException {
+    void shouldLoadPluginClassesChildFirst() throws IOException {
         Transports transports = load(jars(MarkLayer.class, Library.class));
 
         Layer layer = Objects.requireNonNull(transports.layers().get("mark"));
         assertThat(layer.getClass()).isNotEqualTo(MarkLayer.class);
-        // The built-in ones are there once, though the loader of the plug-in sees them too.
+        // Built-in transports are registered once, although the plug-in's loader sees them too.
         assertThat(transports.transports()).containsKey("tcp-nio");
         assertThat(layer.description())
                 .isEqualTo("with a library of " + layer.getClass().getClassLoader());
     }
 
     @Test
-    void shouldBeTheContextClassLoaderOfWhatThePluginStarts() throws IOException {
+    void shouldUsePluginLoaderAsContextClassLoader() throws IOException {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
 
         load(jars(MarkLayer.class, Library.class))
@@ -52,9 +55,9 @@ class PluginsTest {
     }
 
     @Test
-    void shouldSayWhichClassIsMissing() throws IOException {
+    void shouldNameMissingClass() throws IOException {
         Path jars = jars(MarkLayer.class, Library.class);
-        // A class that neither the plug-in nor Fizeau has, as a library that was forgotten.
+        // Refer to a class that neither the plug-in nor Fizeau has, as with a missing dependency.
         Path layer = jars.resolve(file(MarkLayer.class));
         byte[] bytes = Files.readAllBytes(layer);
         String text = new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1);
@@ -73,7 +76,7 @@ class PluginsTest {
         return Plugin.load(List.of(Plugin.find(classes.toString())));
     }
 
-    /** A folder of classes, the first of which is the provider. */
+    /** Creates a class directory; the first class is the service provider. */
     private Path jars(Class<?>... classes) throws IOException {
         for (Class<?> type : classes) {
             Path copy = home.resolve(file(type));
@@ -91,7 +94,7 @@ class PluginsTest {
         return type.getName().replace('.', '/') + ".class";
     }
 
-    /** What a plug-in depends on. */
+    /** A dependency of the plug-in. */
     public static final class Library {
         private Library() {}
 
@@ -100,7 +103,7 @@ class PluginsTest {
         }
     }
 
-    /** Does nothing but look at class loaders. */
+    /** A layer that only checks class loaders. */
     public static final class MarkLayer implements Layer {
         @Override
         public String name() {
@@ -118,7 +121,7 @@ class PluginsTest {
         }
 
         @Override
-        public Node wrap(Settings settings, Guarantees promised, Node below, NodeContext context) {
+        public Node wrap(Settings settings, Guarantees guarantees, Node below, NodeContext context) {
             CompletableFuture<ClassLoader> seen = new CompletableFuture<>();
             context.threads()
                     .newThread(() -> seen.complete(Thread.currentThread().getContextClassLoader()))

@@ -2,8 +2,8 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.common.settings.LaunchSettings.UserIdentity;
-import io.fizeau.bench.coordinator.plan.ServerPlace;
+import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.bench.coordinator.plan.ServerLocation;
 import io.fizeau.bench.coordinator.runfolder.Redaction;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,22 +15,22 @@ class RedactOptionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:4000", "aeron:udp?endpoint=127.0.0.1:4000#1"})
-    void shouldLeaveOutTheNameOfAFarHostThatWasNamedByANumber(final String server) {
+    void shouldRedactRemoteHostNameWhenAddressedByIp(final String server) {
         final Redaction redaction = PreparedRun.redaction(
                 List.of("here.example.net"),
-                new ServerPlace(server),
-                "{\"schema\": \"fizeau.far/1\", \"host\": {\"hostName\": \"atlas.example.org\"}}",
+                new ServerLocation(server),
+                "{\"schema\": \"fizeau.remote/1\", \"host\": {\"hostName\": \"atlas.example.org\"}}",
                 NO_USER);
-        assertThat(redaction.text("atlas, atlas.example.org at 127.0.0.1, and here, here.example.net"))
+        assertThat(redaction.input("atlas, atlas.example.org at 127.0.0.1, and here, here.example.net"))
                 .isEqualTo("<host>, <host> at <host>, and <host>, <host>");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"process", "/tmp/socket"})
-    void shouldLeaveOutThisHostAloneWhereThereIsNoOther(final String server) {
+    void shouldRedactOnlyLocalHostWithoutRemoteServer(final String server) {
         final Redaction redaction =
-                PreparedRun.redaction(List.of("here", "unavailable: why"), new ServerPlace(server), "", NO_USER);
-        assertThat(redaction.text("here, 10.1, unavailable")).isEqualTo("<host>, 10.1, unavailable");
+                PreparedRun.redaction(List.of("here", "unavailable: why"), new ServerLocation(server), "", NO_USER);
+        assertThat(redaction.input("here, 10.1, unavailable")).isEqualTo("<host>, 10.1, unavailable");
     }
 
     @Test
@@ -40,8 +40,8 @@ class RedactOptionTest {
                  "userName": "bob", "userHome": "/srv/b"}
                 """;
         final Redaction redaction =
-                PreparedRun.redaction(List.of(), new ServerPlace("process", List.of(manifest)), "", NO_USER);
-        assertThat(redaction.text("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
+                PreparedRun.redaction(List.of(), new ServerLocation("process", List.of(manifest)), "", NO_USER);
+        assertThat(redaction.input("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
                 .isEqualTo("<user>@<host> [<host>]:80 <host> <host> ~/jdk");
     }
 }

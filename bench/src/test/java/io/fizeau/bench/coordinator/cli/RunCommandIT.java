@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole runs in a process of their own, of benchmarks that take no time. */
+/** Tests complete runs of trivial benchmarks in a child process. */
 @Timeout(300)
 class RunCommandIT {
     @TempDir
@@ -36,7 +36,7 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldLeaveARunFolderWithEachForkAndTheirMerge() throws IOException, InterruptedException {
+    void shouldWriteRunFolderWithPerForkAndMergedResults() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled,TinyBenchmark.counted", 2)) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
 
@@ -57,7 +57,7 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldSayWhatDisturbedEachIteration() throws IOException, InterruptedException {
+    void shouldRecordNoiseOfEachIteration() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 2)) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
 
@@ -79,7 +79,7 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldLeaveTheHostAndTheUsersHomeOutOfEveryFile() throws IOException, InterruptedException {
+    void shouldRedactHostAndHomeInEveryFile() throws IOException, InterruptedException {
         String host = InetAddress.getLocalHost().getHostName();
         Pattern word = Pattern.compile("(?<![A-Za-z0-9_])" + Pattern.quote(host) + "(?![A-Za-z0-9_])");
         Pattern homeDirectory = Pattern.compile(Pattern.quote(System.getProperty("user.home")) + "(?![A-Za-z0-9_])");
@@ -113,8 +113,8 @@ class RunCommandIT {
     }
 
     @Test
-    void shouldFailForAnInvalidRowWhenToldToBeStrict() throws IOException, InterruptedException {
-        // Without the conformance kit, every row is invalid.
+    void shouldFailForInvalidRowInStrictMode() throws IOException, InterruptedException {
+        // Without the TCK, every row is invalid.
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 1, "--strict")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(3);
         }
@@ -129,14 +129,14 @@ class RunCommandIT {
             assertThat(manifest.get("complete").asBoolean()).isTrue();
             assertThat(count(manifest, "OK")).isEqualTo(3);
             assertThat(count(manifest, "FAILED")).isEqualTo(2);
-            assertThat(manifest.get("leftOut").toString()).contains("failed repeatedly", "the wire is cut");
+            assertThat(manifest.get("skipped").toString()).contains("failed repeatedly", "the wire is cut");
             assertThat(fizeau.out()).contains("FAILED: the wire is cut", "giving up plugged broken");
         }
     }
 
     @Test
     void shouldNameTheTimeLimitAndTheLogWhenAnIterationDoesNotEnd() throws IOException, InterruptedException {
-        // Without -si, JMH waits for the benchmark's method before it looks at its limit.
+        // Without -si false, JMH waits for the benchmark method before it checks its timeout.
         try (FizeauProcess fizeau = run("TinyBenchmark.stuck", 1, List.of("-to", "2s", "-si", "false"))) {
             assertThat(fizeau.exitStatus()).isEqualTo(1);
 
@@ -158,7 +158,7 @@ class RunCommandIT {
             fizeau.signal(signal);
 
             assertThat(fizeau.exitStatus()).isEqualTo(signal.equals("INT") ? 130 : 143);
-            FizeauProcess.assertGone(children);
+            FizeauProcess.assertExited(children);
             JsonNode manifest = json("manifest.json");
             assertThat(manifest.get("complete").asBoolean()).isFalse();
             assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted after");

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The command in a process of its own. That experiments come out right is for a quiet machine to say; here it is enough that they
- * are carried out, and that their figures are of the right kind.
+ * Runs the self-test in a child process. Passing needs a quiet host, so this only checks that the experiments run and
+ * report well-formed metrics.
  */
 @Timeout(300)
 class SelfTestIT {
@@ -26,7 +26,7 @@ class SelfTestIT {
     Path home;
 
     @Test
-    void shouldSayWhatWasExpectedAndWhatWasMeasured() throws IOException, InterruptedException {
+    void shouldReportExpectedAndMeasuredValues() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home, "doctor", "--self-test", "--only", "clock,burn,unreachable", "--format", "json")) {
             assertThat(fizeau.exitStatus()).as(fizeau.err()).isIn(0, 1);
@@ -38,11 +38,11 @@ class SelfTestIT {
                     .allSatisfy(
                             outcome -> assertThat(outcome.get("note").asText()).doesNotContain("failed"));
             final JsonNode clock = report.get("outcomes").get(0);
-            assertThat(clock.get("figures").get("measured").asDouble()).isPositive();
+            assertThat(clock.get("values").get("measured").asDouble()).isPositive();
             final JsonNode burn = report.get("outcomes").get(2);
-            assertThat(burn.get("figures").get("expected").asDouble()).isEqualTo(500);
-            // Of a busy machine it may be below 0: each turn has its own neighbours.
-            assertThat(burn.get("figures").get("measured").isNumber()).isTrue();
+            assertThat(burn.get("values").get("expected").asDouble()).isEqualTo(500);
+            // The value is a difference, so noise on a busy host can make it negative.
+            assertThat(burn.get("values").get("measured").isNumber()).isTrue();
             final JsonNode unreachable = report.get("outcomes").get(3);
             assertThat(unreachable.get("note").asText()).contains("rate not reached");
             assertThat(fizeau.err()).contains("[3/3, ", " left] unreachable: ");
@@ -51,7 +51,7 @@ class SelfTestIT {
     }
 
     @Test
-    void shouldReallyHaveMoreSpinningThreadsThanProcessors() throws IOException, InterruptedException {
+    void shouldOversubscribeCpusWithSpinningThreads() throws IOException, InterruptedException {
         try (FizeauProcess fizeau =
                 FizeauProcess.start(home, "doctor", "--self-test", "--only", "spinners", "--format", "json")) {
             assertThat(fizeau.exitStatus()).as(fizeau.err()).isEqualTo(0);
@@ -68,7 +68,7 @@ class SelfTestIT {
         assertThat(forks).extracting(fork -> fork.get("notes")).anySatisfy(notes -> {
             assertThat(notes.get("allowedCpus").asText()).matches("\\d+");
             assertThat(notes.get("clientTransportWaits").asText()).isEqualTo("spin");
-            assertThat(notes.get("serverDriving").asText()).isEqualTo("own");
+            assertThat(notes.get("serverThreading").asText()).isEqualTo("internal");
             assertThat(notes.get("serverWaits").asText()).isEqualTo("spin");
         });
     }
@@ -85,7 +85,7 @@ class SelfTestIT {
             fizeau.signal("INT");
 
             assertThat(fizeau.exitStatus()).isEqualTo(130);
-            FizeauProcess.assertGone(children);
+            FizeauProcess.assertExited(children);
             assertThat(fizeau.out()).contains("INCOMPLETE");
         }
     }

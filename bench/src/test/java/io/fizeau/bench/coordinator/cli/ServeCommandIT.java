@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fizeau.bench.coordinator.runfolder.Manifest.FarManifest;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.message.ControlFrame;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ServeCommandIT {
     private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (\\S+:\\d+)");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String CLIENT = """
         import socket, sys
         with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as s:
@@ -47,10 +47,10 @@ class ServeCommandIT {
             assertThat(InetAddress.getByName(address.host()).isLoopbackAddress())
                     .isTrue();
             new Socket(address.host(), address.port()).close();
-            try (Socket stranger = new Socket(address.host(), address.port())) {
-                stranger.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                await().atMost(PATIENCE)
-                        .until(() -> fizeau.err().contains("tcp-nio refused 127.0.0.1:" + stranger.getLocalPort()));
+            try (Socket invalidPeer = new Socket(address.host(), address.port())) {
+                invalidPeer.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                await().atMost(TIMEOUT)
+                        .until(() -> fizeau.err().contains("tcp-nio refused 127.0.0.1:" + invalidPeer.getLocalPort()));
             }
 
             fizeau.signal("INT");
@@ -60,36 +60,36 @@ class ServeCommandIT {
         }
     }
 
-    /** The plainest client there is: it knows nothing of messages. */
+    /** Uses a plain socket client without message framing. */
     @Test
     void shouldEchoToAPythonSocket() throws IOException, InterruptedException {
         assumeTrue(isInstalled("python3"), "no python3 on the path: install it to see that any client can connect");
         try (FizeauProcess fizeau =
                 FizeauProcess.start(home, "serve", "--transport", "tcp-nio?framing=none", "--bind", "127.0.0.1:0")) {
-            await().atMost(PATIENCE).until(() -> fizeau.out().contains("Client: any program"));
+            await().atMost(TIMEOUT).until(() -> fizeau.out().contains("Client: any program"));
             HostPort address = address(fizeau);
-            Path answers = home.resolve("answers.txt");
+            Path responses = home.resolve("answers.txt");
             Process python = new ProcessBuilder("python3", "-c", CLIENT, address.host(), "" + address.port())
                     .redirectErrorStream(true)
-                    .redirectOutput(answers.toFile())
+                    .redirectOutput(responses.toFile())
                     .start();
-            assertThat(python.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            assertThat(answers).hasContent("b'Hello, world'");
+            assertThat(python.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(responses).hasContent("b'Hello, world'");
             assertThat(python.exitValue()).isZero();
-            assertThat(sentBackFrom(address, request())).isEqualTo(request());
+            assertThat(echo(address, request())).isEqualTo(request());
         }
     }
 
-    /** What a benchmark would ask of its server: here it is bytes like any others. */
+    /** Returns a control frame, which an unframed server must echo like any other bytes. */
     private static byte[] request() {
-        byte[] bytes = new byte[ControlFrame.BYTES];
+        byte[] bytes = new byte[ControlFrame.FRAME_BYTES];
         ControlFrame.writeBegin(new UnsafeBuffer(bytes), 1, 1, 1, 1, 64, 0);
         return bytes;
     }
 
-    private static byte[] sentBackFrom(HostPort address, byte[] bytes) throws IOException {
+    private static byte[] echo(HostPort address, byte[] bytes) throws IOException {
         try (Socket socket = new Socket(address.host(), address.port())) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream().write(bytes);
             return socket.getInputStream().readNBytes(bytes.length);
         }
@@ -104,23 +104,24 @@ class ServeCommandIT {
     }
 
     @Test
-    void shouldStopWhenTheTimeIsOver() throws IOException, InterruptedException {
+    void shouldStopAfterDuration() throws IOException, InterruptedException {
         Path manifest = home.resolve("far.json");
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home, "serve", "--transport", "tcp-nio", "--for", "1s", "--manifest", manifest.toString())) {
             assertThat(fizeau.exitStatus()).as(fizeau.err()).isZero();
             assertThat(fizeau.out()).contains("Stopped after 1s");
         }
-        assertThat(FarManifest.read(manifest)).contains("\"kernel\"", "\"javaVersion\"", "\"transport\" : \"tcp-nio\"");
+        assertThat(RemoteManifest.read(manifest))
+                .contains("\"kernel\"", "\"javaVersion\"", "\"transport\" : \"tcp-nio\"");
     }
 
     @Test
-    void shouldRefuseInOneLineAPortThatIsTaken() throws IOException, InterruptedException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    void shouldRejectPortInUseWithOneLineError() throws IOException, InterruptedException {
+        try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 FizeauProcess fizeau = FizeauProcess.start(
-                        home, "serve", "--transport", "tcp-nio", "--bind", "127.0.0.1:" + taken.getLocalPort())) {
+                        home, "serve", "--transport", "tcp-nio", "--bind", "127.0.0.1:" + occupied.getLocalPort())) {
             assertThat(fizeau.exitStatus()).isEqualTo(2);
-            assertThat(fizeau.err().strip()).hasLineCount(1).contains(Integer.toString(taken.getLocalPort()));
+            assertThat(fizeau.err().strip()).hasLineCount(1).contains(Integer.toString(occupied.getLocalPort()));
         }
     }
 

@@ -45,12 +45,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a server must outlive, and how it ends where it cannot: greedy clients, a full heap, a pause of its process. */
+/** Tests how a server survives, or fails under, memory exhaustion and a suspension of its process. */
 @Timeout(300)
 class ServeSurvivalIT {
-    private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on processor \\d+)?, stop with");
+    private static final Pattern ADDRESS = Pattern.compile("Serving \\S+ at (.+?)(?: on CPU \\d+)?, stop with");
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(6);
     private static final int MESSAGE_BYTES = 1 << 20;
     private static final int GREEDY_PEERS = 200;
@@ -58,20 +58,20 @@ class ServeSurvivalIT {
     private static final int BOMB_PEERS = 400;
     private static final int BOMB_BYTES = 1_000_000;
     private static final String REJECTED = "exceeds what remains of the memory budget";
-    private static final List<String> PAUSED =
-            List.of("aeron-udp", "aeron-udp?driving=own", "aeron-ipc", "arq-selective", "shm", "tcp-nio", "http1");
-    /** What the system says of a process that SIGTERM has ended. */
-    private static final int TERMINATED = 143;
+    private static final List<String> SUSPENDED_SPECS = List.of(
+            "aeron-udp", "aeron-udp?threading=internal", "aeron-ipc", "arq-selective", "shm", "tcp-nio", "http1");
+    /** The exit status after SIGTERM. */
+    private static final int SIGTERM_STATUS = 143;
 
     @TempDir
     Path home;
 
-    /** Together they send three times as much as the heap holds. */
+    /** The incomplete messages total three times the heap size. */
     @ParameterizedTest
     @ValueSource(strings = {"tcp-blocking", "tcp-nio", "uds?wait=block"})
     void shouldServeOthersWhileUnfinishedMessagesWouldFillItsMemory(String spec)
             throws IOException, InterruptedException {
-        assertSurvives("-Xmx64m", spec, GREEDY_PEERS, unfinished(), true);
+        assertSurvives("-Xmx64m", spec, GREEDY_PEERS, incompleteMessage(), true);
     }
 
     /** Each peer sends a decompression bomb: with Zstandard, 58 bytes that expand to 1 MB. */
@@ -80,9 +80,9 @@ class ServeSurvivalIT {
     void shouldServeOthersWhileSmallMessagesWouldFillItsMemory(String layer) throws IOException, InterruptedException {
         byte[] body = layer.equals("zstd") ? zstdBomb() : deflateBomb();
         int length = 1 + Integer.BYTES + body.length;
-        ByteBuffer bytes = ByteBuffer.allocate(Framing.INTRODUCTION_BYTES + Framing.HEADER_BYTES + length)
+        ByteBuffer bytes = ByteBuffer.allocate(Framing.PREFACE_BYTES + Framing.HEADER_BYTES + length)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .put(Framing.introduction(MESSAGE_BYTES))
+                .put(Framing.preface(MESSAGE_BYTES))
                 .putInt(length)
                 .put((byte) 1)
                 .putInt(BOMB_BYTES)
@@ -93,7 +93,7 @@ class ServeSurvivalIT {
     @ParameterizedTest
     @ValueSource(strings = {"tcp-blocking", "tcp-nio+deflate"})
     void shouldRejectIdlePeersThatWouldFillItsMemory(String spec) throws IOException, InterruptedException {
-        assertSurvives("-Xmx32m", spec, IDLE_PEERS, ByteBuffer.wrap(Framing.introduction(MESSAGE_BYTES)), false);
+        assertSurvives("-Xmx32m", spec, IDLE_PEERS, ByteBuffer.wrap(Framing.preface(MESSAGE_BYTES)), false);
     }
 
     private void assertSurvives(String flag, String spec, int peerCount, ByteBuffer bytes, boolean admitsOthers)
@@ -112,11 +112,11 @@ class ServeSurvivalIT {
             if (!admitsOthers) {
                 CloseHelper.closeAll(peers);
             }
-            assertAnswered(spec, address, serve);
+            assertResponds(spec, address, serve);
 
             serve.signal("TERM");
 
-            assertThat(serve.exitStatus()).isEqualTo(TERMINATED);
+            assertThat(serve.exitStatus()).isEqualTo(SIGTERM_STATUS);
         } finally {
             CloseHelper.closeAll(peers);
         }
@@ -146,7 +146,7 @@ class ServeSurvivalIT {
     }
 
     @Test
-    void shouldEndWithAMessageWhenItsHeapIsFull() throws IOException, InterruptedException {
+    void shouldExitWithErrorWhenHeapIsFull() throws IOException, InterruptedException {
         Path trigger = home.resolve("leak");
         try (FizeauProcess serve = FizeauProcess.start(
                 home,
@@ -184,15 +184,15 @@ class ServeSurvivalIT {
         }
     }
 
-    /** As when a laptop sleeps. They all pause together, because the pause is long. */
+    /** Simulates a system suspend. All servers are stopped together to save time. */
     @Test
     void shouldServeAgainAfterAPause() throws IOException, InterruptedException {
         Map<String, FizeauProcess> servers = new LinkedHashMap<>();
         try {
-            for (String spec : PAUSED) {
+            for (String spec : SUSPENDED_SPECS) {
                 FizeauProcess serve = serve("-Xmx256m", spec);
                 servers.put(spec, serve);
-                assertAnswered(spec, address(serve), serve);
+                assertResponds(spec, address(serve), serve);
             }
             for (FizeauProcess serve : servers.values()) {
                 serve.signal("STOP");
@@ -202,9 +202,9 @@ class ServeSurvivalIT {
                 FizeauProcess serve = paused.getValue();
                 serve.signal("CONT");
 
-                assertAnswered(paused.getKey(), address(serve), serve);
+                assertResponds(paused.getKey(), address(serve), serve);
                 serve.signal("TERM");
-                assertThat(serve.exitStatus()).isEqualTo(TERMINATED);
+                assertThat(serve.exitStatus()).isEqualTo(SIGTERM_STATUS);
             }
         } finally {
             servers.values().forEach(FizeauProcess::close);
@@ -217,29 +217,29 @@ class ServeSurvivalIT {
         return serve;
     }
 
-    /** A client may come while the server is still finding out what happened: then it comes again. */
-    private static void assertAnswered(String spec, Address address, FizeauProcess serve) {
+    /** Retries, because a client may connect while the server is still recovering. */
+    private static void assertResponds(String spec, Address address, FizeauProcess serve) {
         long startNs = System.nanoTime();
-        boolean isAnswered = false;
-        while (!isAnswered && System.nanoTime() - startNs < TIMEOUT.toNanos()) {
-            isAnswered = isAnswered(spec, address);
+        boolean hasResponse = false;
+        while (!hasResponse && System.nanoTime() - startNs < TIMEOUT.toNanos()) {
+            hasResponse = hasResponse(spec, address);
         }
-        assertThat(isAnswered).as("answered; the server said: %s", serve.err()).isTrue();
+        assertThat(hasResponse).as("responded; server stderr: %s", serve.err()).isTrue();
     }
 
-    private static boolean isAnswered(String spec, Address address) {
-        AtomicInteger answers = new AtomicInteger();
+    private static boolean hasResponse(String spec, Address address) {
+        AtomicInteger responses = new AtomicInteger();
         UnsafeBuffer message = new UnsafeBuffer(new byte[32]);
         boolean isSent = false;
         try (Node node = Transports.installed().resolve(spec).open(NodeContext.named("client", error -> {}))) {
             Connection connection = node.connect(address, (from, buffer, offset, length) -> {
-                answers.incrementAndGet();
+                responses.incrementAndGet();
                 return Delivery.CONSUMED;
             });
             long startNs = System.nanoTime();
-            while (answers.get() == 0
+            while (responses.get() == 0
                     && connection.state() != ConnectionState.CLOSED
-                    && System.nanoTime() - startNs < ANSWER_NS) {
+                    && System.nanoTime() - startNs < RESPONSE_TIMEOUT_NS) {
                 node.poll(1);
                 connection.poll(1);
                 if (!isSent) {
@@ -248,17 +248,17 @@ class ServeSurvivalIT {
                 }
             }
         }
-        return answers.get() > 0;
+        return responses.get() > 0;
     }
 
-    private static ByteBuffer unfinished() {
-        return ByteBuffer.allocate(Framing.INTRODUCTION_BYTES + Framing.HEADER_BYTES + MESSAGE_BYTES - 1)
+    private static ByteBuffer incompleteMessage() {
+        return ByteBuffer.allocate(Framing.PREFACE_BYTES + Framing.HEADER_BYTES + MESSAGE_BYTES - 1)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .put(Framing.introduction(MESSAGE_BYTES))
+                .put(Framing.preface(MESSAGE_BYTES))
                 .putInt(MESSAGE_BYTES);
     }
 
-    /** The server may end it at any time. */
+    /** Writes bytes, tolerating that the server closes the connection. */
     private static void write(SocketChannel peer, ByteBuffer bytes) {
         try {
             while (bytes.hasRemaining()) {

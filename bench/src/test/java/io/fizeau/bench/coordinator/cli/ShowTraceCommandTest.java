@@ -3,12 +3,12 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.fork.timeline.Script;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.fork.timeline.TraceBuilder;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.RunFiles;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.trace.TraceFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,21 +29,23 @@ class ShowTraceCommandTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final PrintStream errBefore = System.err;
+    private final PrintStream originalErr = System.err;
 
     @BeforeEach
     void writeARun() throws IOException {
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
-        final Script client = Script.client();
-        final Script server = Script.server();
+        final TraceBuilder client = TraceBuilder.client();
+        final TraceBuilder server = TraceBuilder.server();
         for (int i = 0; i < 12; i++) {
             client.sent(10L * i, i);
             if (i != 4) {
-                server.piece(10L * i + 5, Event.RECEIVED, i).delivered(10L * i + 5, i);
+                server.segment(10L * i + 5, DatagramTraceEvent.RECEIVED, i).delivered(10L * i + 5, i);
             }
         }
-        client.piece(150, Event.RESENT, 4);
-        server.piece(155, Event.RECEIVED, 4).delivered(155, 4).length(300, Event.REQUESTED, 50, 1);
+        client.segment(150, DatagramTraceEvent.RETRANSMITTED, 4);
+        server.segment(155, DatagramTraceEvent.RECEIVED, 4)
+                .delivered(155, 4)
+                .length(300, DatagramTraceEvent.NAK_SENT, 50, 1);
         final Path fork = home.resolve("results/runs/mine/traces/000");
         TraceFile.write(fork, client.trace());
         TraceFile.write(fork, server.trace());
@@ -52,7 +54,7 @@ class ShowTraceCommandTest {
 
     @AfterEach
     void restore() {
-        System.setErr(errBefore);
+        System.setErr(originalErr);
     }
 
     private int run(final String... arguments) {
@@ -73,7 +75,7 @@ class ShowTraceCommandTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    private void assertRefused(final String text, final String... arguments) {
+    private void assertRejected(final String text, final String... arguments) {
         err.reset();
         assertThat(run(arguments)).isEqualTo(ExitStatus.BAD_INPUT);
         assertThat(err.toString(StandardCharsets.UTF_8).strip())
@@ -83,13 +85,13 @@ class ShowTraceCommandTest {
     }
 
     @Test
-    void shouldListWhatIsWorthAStory() {
+    void shouldListSlowestAndLossAffectedMessages() {
         assertThat(run("mine")).isZero();
         assertThat(out())
                 .contains("Connection 1: arq-test", "fork 000")
-                .contains("12 messages from the client, 1 hit by a loss, 1 datagrams dropped")
-                .contains("slowest:   4 (11.5 ms), ")
-                .contains("first hit: 4 (11.5 ms)");
+                .contains("12 messages from the client, 1 loss-affected, 1 datagrams dropped")
+                .contains("slowest:       4 (11.5 ms), ")
+                .contains("loss-affected: 4 (11.5 ms)");
     }
 
     @Test
@@ -102,45 +104,45 @@ class ShowTraceCommandTest {
         assertThat(run("sent")).isZero();
         assertThat(out()).isEqualTo(ofFolder);
         Files.writeString(home.resolve("results/runs/text.zip"), "text");
-        assertRefused("is a corrupt or unsupported ZIP file", "text");
+        assertRejected("is a corrupt or unsupported ZIP file", "text");
     }
 
     @Test
-    void shouldTellTheStoryOfOneMessage() {
+    void shouldPrintTimelineOfMessage() {
         assertThat(run("mine", "--message", "4")).isZero();
         assertThat(out())
                 .containsSubsequence(
                         "Message 4 from the client",
                         "0.000 ms     0.000 ms  client  accepted",
-                        "which was dropped on the way",
-                        "11.000 ms    11.000 ms  client  sent datagram 1 again",
+                        "(dropped in transit)",
+                        "11.000 ms    11.000 ms  client  retransmitted datagram 1",
                         "11.500 ms     0.500 ms  server  received datagram 1",
                         "server  delivered",
-                        "It took 11.5 ms: one datagram was lost, it was sent again after 11.0 ms.");
+                        "It took 11.5 ms: one datagram was lost, retransmitted after 11.0 ms.");
     }
 
     @Test
-    void shouldSayInOneLineWhatIsWrong() throws IOException {
-        assertRefused("there is no such run folder", "nothing");
-        assertRefused("make the run with --trace", "untraced");
-        assertRefused("0 to 11", "mine", "--message", "12");
-        assertRefused("0 to 11", "mine", "--message", "-1");
-        assertRefused("1 to 1", "mine", "--message", "1", "--connection", "2");
-        assertRefused("no messages", "mine", "--message", "1", "--sender", "server");
-        assertRefused("nobody", "mine", "--sender", "nobody");
+    void shouldRejectInvalidInputWithOneLineError() throws IOException {
+        assertRejected("there is no such run folder", "nothing");
+        assertRejected("make the run with --trace", "untraced");
+        assertRejected("0 to 11", "mine", "--message", "12");
+        assertRejected("0 to 11", "mine", "--message", "-1");
+        assertRejected("1 to 1", "mine", "--message", "1", "--connection", "2");
+        assertRejected("no messages", "mine", "--message", "1", "--sender", "server");
+        assertRejected("nobody", "mine", "--sender", "nobody");
 
         final Path second = home.resolve("results/runs/mine/traces/001");
-        TraceFile.write(second, Script.client().sent(0, 0).trace());
-        assertRefused("choose one with --connection, 1 to 2", "mine", "--message", "1");
+        TraceFile.write(second, TraceBuilder.client().sent(0, 0).trace());
+        assertRejected("choose one with --connection, 1 to 2", "mine", "--message", "1");
 
         final Path broken = Files.write(second.resolve("broken.trace"), new byte[100]);
-        assertRefused(broken.getFileName() + " is no trace", "mine");
+        assertRejected(broken.getFileName() + " is no trace", "mine");
     }
 
     @Test
     void shouldIgnoreAndReportSymlinks() throws IOException {
         final Path outside = home.resolve("outside");
-        TraceFile.write(outside, Script.client().sent(0, 0).trace());
+        TraceFile.write(outside, TraceBuilder.client().sent(0, 0).trace());
         Files.createSymbolicLink(home.resolve("results/runs/mine/traces/001"), outside);
 
         assertThat(run("mine")).isZero();
@@ -155,7 +157,7 @@ class ShowTraceCommandTest {
                 home.resolve("results/runs/mine/traces/000/\033.trace").toFile(), "rw")) {
             sparse.setLength(3L << 30);
         }
-        assertRefused("is larger than 2 GiB", "mine");
+        assertRejected("is larger than 2 GiB", "mine");
         assertThat(err.toString(StandardCharsets.UTF_8)).doesNotContain("\033");
     }
 }

@@ -34,7 +34,7 @@ class StallCorrectionIT {
 
         for (String file : List.of("stall-correction.csv", "stall-correction-sliced.csv")) {
             assertThat(value(file, SLOW_SEND, "rawP99Ns")).isGreaterThanOrEqualTo(2e6);
-            assertThat(value(file, RARE_LOSS, "ledger:lost")).isPositive();
+            assertThat(value(file, RARE_LOSS, "messages:lost")).isPositive();
             assertThat(value(file, SLOW_SEND, StallMetrics.FRACTION)).isGreaterThan(0.1);
             assertThat(value(file, SLOW_SEND, "correctedP99HighNs")).isGreaterThanOrEqualTo(2e6);
             assertThat(value(file, RARE_LOSS, "correctedP99LowNs"))

@@ -54,7 +54,7 @@ class SuiteFromAJarIT {
             List<ProcessHandle> processes = fizeau.handle().descendants().toList();
             fizeau.signal("KILL");
 
-            FizeauProcess.assertGone(processes);
+            FizeauProcess.assertExited(processes);
         }
     }
 
@@ -74,7 +74,7 @@ class SuiteFromAJarIT {
     }
 
     private Path plugin() throws IOException {
-        Path classes = LaunchSettings.placeOf(SpecBenchmark.class);
+        Path classes = LaunchSettings.codeLocation(SpecBenchmark.class);
         Path jar = home.resolve("suite.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
                 Stream<Path> files = Files.walk(classes)) {

@@ -14,14 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole sweeps in a process of their own. What they find depends on the machine; that they end, and what they keep, does not. */
+/**
+ * Tests complete sweeps in a child process. The rates depend on the host, so only termination and the stored results
+ * are checked.
+ */
 @Timeout(300)
 class SweepCommandIT {
     @TempDir
     Path home;
 
     @Test
-    void shouldSayThatNothingHeldWhenALimitCannotBeKept() throws IOException, InterruptedException {
+    void shouldReportNoSustainedRateForUnreachableSlo() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = sweep("--slo", "max=1ns", "--rounds", "1", "--redact")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
 
@@ -32,20 +35,20 @@ class SweepCommandIT {
             assertThat(manifest.get("forks")).hasSize(1);
             JsonNode fork = manifest.get("forks").get(0);
             assertThat(fork.get("params").get("rate").asText()).isEqualTo("2000");
-            assertThat(fork.get("notes").get("sweep").asText()).isEqualTo("fails");
+            assertThat(fork.get("notes").get("sweep").asText()).isEqualTo("fail");
             assertThat(runFolder().resolve(fork.get("file").asText())).exists();
-            JsonNode edge = manifest.get("sweep").get("edges").get(0);
-            assertThat(edge.get("state").asText()).isEqualTo("NONE_HELD");
-            assertThat(edge.get("failedPerSecond").asDouble()).isEqualTo(2_000);
-            assertThat(edge.get("params").has("rate")).isFalse();
+            JsonNode bracket = manifest.get("sweep").get("brackets").get(0);
+            assertThat(bracket.get("state").asText()).isEqualTo("NONE_SUSTAINED");
+            assertThat(bracket.get("failedPerSecond").asDouble()).isEqualTo(2_000);
+            assertThat(bracket.get("params").has("rate")).isFalse();
             assertThat(json("jmh.json")).hasSize(1);
-            // On a busy machine the generator may be late as well, which is said in its place.
+            // On a busy host, the reason may be schedule lag instead of the SLO.
             assertThat(fizeau.out()).contains("the rate or max=1ns", "32 B at 2000/s ... fails: ", "Run folder: ");
         }
     }
 
     @Test
-    void shouldKeepWhatItHasWhenItIsInterrupted() throws IOException, InterruptedException {
+    void shouldKeepResultsWhenInterrupted() throws IOException, InterruptedException {
         try (FizeauProcess fizeau = sweep()) {
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> fizeau.out().contains("[2, ")
@@ -58,7 +61,7 @@ class SweepCommandIT {
             assertThat(manifest.get("complete").asBoolean()).isFalse();
             assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted after");
             assertThat(manifest.get("forks").get(0).get("status").asText()).isEqualTo("OK");
-            assertThat(manifest.get("sweep").get("edges").get(0).get("state").asText())
+            assertThat(manifest.get("sweep").get("brackets").get(0).get("state").asText())
                     .isEqualTo("UNFINISHED");
             assertThat(fizeau.out()).contains("INCOMPLETE");
         }

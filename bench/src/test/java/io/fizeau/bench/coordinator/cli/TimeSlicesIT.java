@@ -83,7 +83,7 @@ class TimeSlicesIT {
             fizeau.signal(signal);
 
             assertThat(fizeau.exitStatus()).isEqualTo(signal.equals("INT") ? ExitStatus.INTERRUPTED : 137);
-            FizeauProcess.assertGone(processes);
+            FizeauProcess.assertExited(processes);
         }
 
         assertThat(forks().filter(fork -> fork.entry().round() == 0)).hasSize(2);
@@ -97,7 +97,7 @@ class TimeSlicesIT {
 
             assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
             assertThat(fizeau.out()).contains("without time slices", "exit status 137");
-            FizeauProcess.assertGone(processes);
+            FizeauProcess.assertExited(processes);
         }
 
         Run run = run();
@@ -128,7 +128,8 @@ class TimeSlicesIT {
         Row row = runFaulty("action=timer&us=40000&periodUs=100000", "--suites=roundtrip");
 
         assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
-        assertThat(ForkMetrics.merged(row.okForks().get(0), "service:max")).isGreaterThanOrEqualTo(40e6);
+        assertThat(ForkMetrics.merged(row.successfulForks().get(0), "service:max"))
+                .isGreaterThanOrEqualTo(40e6);
     }
 
     @Test
@@ -182,7 +183,7 @@ class TimeSlicesIT {
     }
 
     private Stream<ForkResult> forks() throws IOException {
-        return run().rows().stream().flatMap(row -> row.okForks().stream());
+        return run().rows().stream().flatMap(row -> row.successfulForks().stream());
     }
 
     private Run run() throws IOException {

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run with traces over the link that needs no privileges, and what explain makes of it. */
+/** Tests {@code show --trace} on a traced run over the unprivileged UDP proxy link. */
 @Timeout(300)
 class TracedRunIT {
-    private static final Pattern HIT = Pattern.compile("(\\d+) \\(");
+    private static final Pattern MESSAGE_INDEX = Pattern.compile("(\\d+) \\(");
 
     @TempDir
     Path home;
@@ -56,18 +56,18 @@ class TracedRunIT {
         // The other connection went over the same link without loss.
         final String lossy = Arrays.stream(list.split("(?m)^(?=Connection )"))
                 .filter(connection ->
-                        connection.contains("hit by a loss") && !connection.contains(", 0 datagrams dropped"))
+                        connection.contains("loss-affected") && !connection.contains(", 0 datagrams dropped"))
                 .findFirst()
                 .orElseThrow();
         final String number = lossy.substring("Connection ".length(), lossy.indexOf(':'));
-        final Matcher hit = HIT.matcher(lossy.substring(lossy.indexOf("first hit: ")));
+        final Matcher matcher = MESSAGE_INDEX.matcher(lossy.substring(lossy.indexOf("loss-affected: ")));
         boolean isDropFound = false;
-        while (!isDropFound && hit.find()) {
-            // Another one may have been sent again because its acknowledgement was lost.
-            final String story =
-                    run("show", "--trace", run.toString(), "--connection", number, "--message", hit.group(1));
-            isDropFound = story.contains("which was dropped on the way");
-            assertThat(story)
+        while (!isDropFound && matcher.find()) {
+            // A message may also have been retransmitted because its ACK was lost.
+            final String timeline =
+                    run("show", "--trace", run.toString(), "--connection", number, "--message", matcher.group(1));
+            isDropFound = timeline.contains("(dropped in transit)");
+            assertThat(timeline)
                     .containsSubsequence("client  accepted", "client  sent datagram 1")
                     .containsSubsequence("server  received datagram 1", "server  delivered", "It took ");
         }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs with variants, in a process of their own. */
+/** Tests runs with variants, in a separate process. */
 @Timeout(300)
 class VariantsRunIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
@@ -27,7 +27,7 @@ class VariantsRunIT {
 
     @Test
     void shouldInterleaveBuildsTransportsAndJvmsInOneFolder() throws IOException, InterruptedException {
-        assertThat(JAR).as("made by the package phase").exists();
+        assertThat(JAR).as("built by the package phase").exists();
         Path file = Files.writeString(home.resolve("e.yaml"), """
                 suites: roundtrip
                 baseline: g1
@@ -43,7 +43,7 @@ class VariantsRunIT {
 
         JsonNode manifest = manifest();
         assertThat(manifest.path("baseline").asText()).isEqualTo("g1");
-        assertThat(manifest.at("/variants/0/build/jarSha256").asText()).isEqualTo(BuildFacts.sha256(JAR));
+        assertThat(manifest.at("/variants/0/build/jarSha256").asText()).isEqualTo(BuildInfo.sha256(JAR));
         assertThat(manifest.at("/variants/0/jvm/collector").asText()).isEqualTo("Serial");
         assertThat(manifest.at("/variants/1/jvm/collector").asText()).isEqualTo("G1");
         assertThat(manifest.path("forks"))

@@ -27,7 +27,7 @@ class ConnectProbeIT {
         assertThat(ratio).isPositive().isLessThanOrEqualTo(MAX_RATIO);
     }
 
-    /** Drives both ends on the calling thread, so that the scheduler does not affect the result. */
+    /** Drives client and server on the calling thread, so that the scheduler does not affect the result. */
     private static double medianTcpRttNs(final InetAddress address) throws IOException {
         try (ServerSocket listener = new ServerSocket(0, 1, address);
                 Socket client = new Socket(address, listener.getLocalPort());

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.hosts.HostRuntime.Jdk;
 import io.fizeau.transports.link.JvmCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,10 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HostRuntimeTest {
     private static final HostRuntime CLIENT = new HostRuntime(
-            List.of(new Jdk(false, "/jdk25", "25"), new Jdk(true, "/jdk25", "25")),
+            List.of(new RemoteJdk(false, "/jdk25", "25"), new RemoteJdk(true, "/jdk25", "25")),
             List.of("/c/old.jar", "/c/plugin.jar", "/c/benchmarks.jar"));
     private static final HostRuntime SERVER = new HostRuntime(
-            List.of(new Jdk(false, "/default", "25.0.1"), new Jdk(true, "/opt/jdk25", "25")),
+            List.of(new RemoteJdk(false, "/default", "25.0.1"), new RemoteJdk(true, "/opt/jdk25", "25")),
             List.of("/s/old.jar", "/s/plugin.jar", "/s/benchmarks.jar"));
 
     @Test

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
-import io.fizeau.bench.coordinator.hosts.HostsRequest.Jvm;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
+import io.fizeau.transports.link.LaunchRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,8 +21,8 @@ class LaunchPlanTest {
     private static final List<String> ADDRESSES = List.of("192.0.2.1", "192.0.2.2", "192.0.2.3");
     private static final String SPEC = "aeron-udp+raft";
     private static final String LOG = new UUID(1, 2).toString();
-    private static final List<Jvm> JVMS =
-            List.of(new Jvm("", List.of("-XX:+UseG1GC", "--add-modules", "jdk.net")), Jvm.DEFAULT);
+    private static final List<RequestedJvm> JVMS =
+            List.of(new RequestedJvm("", List.of("-XX:+UseG1GC", "--add-modules", "jdk.net")), RequestedJvm.DEFAULT);
     private static final JvmCommand JVM = jvm(BenchmarkJvm.HEAP_MAX, "-XX:+UseG1GC", "--add-modules=jdk.net");
     private static final LaunchPlan PLAN =
             new LaunchPlan(List.of(TransportSpec.parse(SPEC), TransportSpec.parse("aeron-udp")), JVMS, ADDRESSES);
@@ -34,14 +34,14 @@ class LaunchPlanTest {
     @Test
     void shouldRejectJvmOptionsThatTheUserDidNotGive() {
         for (String option : List.of("-XX:OnOutOfMemoryError=id", "-javaagent:/x.jar", "@file", "jdk.net", "Main")) {
-            LaunchRequest request = new LaunchRequest(
-                    LaunchRequest.Role.SERVER, 1, SPEC, parameters(LaunchRequest.Role.SERVER), jvm(option));
+            LaunchRequest request =
+                    new LaunchRequest(LaunchRole.SERVER, 1, SPEC, parameters(LaunchRole.SERVER), jvm(option));
             assertThatThrownBy(() -> PLAN.arguments(0, request, host -> "/logs"))
                     .hasMessageContaining("rejected JVM option " + option);
         }
     }
 
-    private static List<String> parameters(LaunchRequest.Role role) {
+    private static List<String> parameters(LaunchRole role) {
         return switch (role) {
             case SERVER -> List.of("SPIN", "constant:1ms", "auto");
             case SIMULATED_SERVERS -> List.of("32", "1.0");
@@ -49,15 +49,15 @@ class LaunchPlanTest {
         };
     }
 
-    private static List<String> launch(LaunchRequest.Role role, String spec, List<String> parameters) {
-        int requester = role == LaunchRequest.Role.CLUSTER_NODE ? 1 : 0;
+    private static List<String> launch(LaunchRole role, String spec, List<String> parameters) {
+        int requester = role == LaunchRole.CLUSTER_NODE ? 1 : 0;
         return PLAN.arguments(
                 requester, new LaunchRequest(role, requester + 1, spec, parameters, JVM), host -> "/logs");
     }
 
     @ParameterizedTest
-    @EnumSource(LaunchRequest.Role.class)
-    void shouldRejectOptionsPathsAndForeignAddressesInEveryParameter(LaunchRequest.Role role) {
+    @EnumSource(LaunchRole.class)
+    void shouldRejectOptionsPathsAndForeignAddressesInEveryParameter(LaunchRole role) {
         assertThat(launch(role, SPEC, parameters(role))).contains(SPEC);
         for (String value : List.of(
                 "-XX:OnOutOfMemoryError=id",
@@ -77,8 +77,8 @@ class LaunchPlanTest {
     }
 
     @ParameterizedTest
-    @EnumSource(LaunchRequest.Role.class)
-    void shouldRejectUnplannedTransports(LaunchRequest.Role role) {
+    @EnumSource(LaunchRole.class)
+    void shouldRejectUnplannedTransports(LaunchRole role) {
         for (String spec : List.of(
                 "tcp-nio+raft",
                 "aeron-udp?dir=/home+raft",
@@ -89,8 +89,8 @@ class LaunchPlanTest {
     }
 
     @ParameterizedTest
-    @EnumSource(LaunchRequest.Role.class)
-    void shouldRejectTheClientTheRequesterAndUnknownHostsAsTargets(LaunchRequest.Role role) {
+    @EnumSource(LaunchRole.class)
+    void shouldRejectTheClientTheRequesterAndUnknownHostsAsTargets(LaunchRole role) {
         for (int requester : List.of(0, 1, 2)) {
             for (int target : List.of(-1, 0, requester, 3)) {
                 LaunchRequest request = new LaunchRequest(role, target, SPEC, parameters(role), JVM);
@@ -109,9 +109,9 @@ class LaunchPlanTest {
                 JVMS,
                 ADDRESSES);
         for (TransportSpec planned : plan.transports()) {
-            String spec = planned.with("sends", "each").with("driving", "own").text();
-            LaunchRequest request =
-                    new LaunchRequest(LaunchRequest.Role.SERVER, 1, spec, parameters(LaunchRequest.Role.SERVER), JVM);
+            String spec =
+                    planned.with("sends", "each").with("threading", "internal").text();
+            LaunchRequest request = new LaunchRequest(LaunchRole.SERVER, 1, spec, parameters(LaunchRole.SERVER), JVM);
             assertThat(plan.arguments(0, request, host -> "/logs")).containsSequence(spec, "192.0.2.2:0");
         }
     }

@@ -38,8 +38,8 @@ class RunTransferTest {
 
     private List<Path> fetch(byte[] zip, int status) throws IOException {
         Path file = Files.write(directory.resolve("runs.zip"), zip);
-        try (Host host = new Host(Host.HERE, Host.Via.SSH, directory, false)) {
-            return RunTransfer.fetch(host, "cat " + Host.quoted(file.toString()) + "; exit " + status, out);
+        try (HostShell host = new HostShell(HostShell.LOCALHOST, RemoteLauncher.SSH, directory, false)) {
+            return RunTransfer.fetch(host, "cat " + HostShell.quoted(file.toString()) + "; exit " + status, out);
         }
     }
 
@@ -74,7 +74,8 @@ class RunTransferTest {
 
     @Test
     void shouldDiscardAnInterruptedTransfer() {
-        assertThatThrownBy(() -> fetch(zip(RUN + "/jmh.json"), Host.LOST)).hasMessageContaining("connection broke");
+        assertThatThrownBy(() -> fetch(zip(RUN + "/jmh.json"), HostShell.CONNECTION_LOST_STATUS))
+                .hasMessageContaining("connection broke");
         assertThat(out).isEmptyDirectory();
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the parts of an experiment on a real Slurm cluster. One node fails, and the job detects that before Slurm does. */
 @Timeout(600)
 class SlurmIT {
-    private static final List<String> SHORT = List.of(
+    private static final List<String> SHORT_RUN = List.of(
             "--transports",
             "tls-blocking",
             "--suites",
@@ -38,26 +38,26 @@ class SlurmIT {
             "1s");
 
     @Test
-    void shouldMeasureEachPartOnAPairOfNodesAndRepeatWhatALostNodeHadMeasured() throws IOException {
+    void shouldRunEachPartOnTwoNodesAndRequeueAfterNodeFailure() throws IOException {
         assumeTrue(
                 Files.exists(Path.of("/usr/sbin/slurmctld")) && Files.exists(Path.of("/usr/sbin/munged")),
                 "needs Slurm: install slurmctld, slurmd, slurm-client and munge");
-        try (Boxes boxes = Boxes.start(3, "")) {
-            boxes.sh("slurm", 3);
-            Boxes.Run submitted = boxes.fizeau("run --slurm 2 --against self", SHORT);
-            assertThat(submitted.awaitEnd()).as(submitted.said()).isZero();
-            Path run = boxes.runFolder();
-            await().forever().until(() -> boxes.processes(2).contains("ServerMain"));
+        try (NamespaceHosts hosts = NamespaceHosts.start(3, "")) {
+            hosts.sh("slurm", 3);
+            NamespaceHosts.LauncherProcess submitted = hosts.fizeau("run --slurm 2 --against self", SHORT_RUN);
+            assertThat(submitted.awaitExit()).as(submitted.outputText()).isZero();
+            Path run = hosts.runFolder();
+            await().forever().until(() -> hosts.processes(2).contains("ServerMain"));
 
-            boxes.sh("kill", 2);
+            hosts.sh("kill", 2);
 
             await().forever().pollInterval(Duration.ofSeconds(1)).until(() -> {
-                boxes.sh("hurry", 2);
-                return boxes.isQueueEmpty();
+                hosts.sh("hurry", 2);
+                return hosts.isQueueEmpty();
             });
-            Boxes.Run progress = boxes.fizeau("show --progress", List.of(run.toString()));
-            assertThat(progress.awaitEnd())
-                    .as(progress.said() + boxes.jobLogs())
+            NamespaceHosts.LauncherProcess progress = hosts.fizeau("show --progress", List.of(run.toString()));
+            assertThat(progress.awaitExit())
+                    .as(progress.outputText() + hosts.jobLogs())
                     .isZero();
             JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();

@@ -3,15 +3,15 @@ package io.fizeau.bench.coordinator.link;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.plan.Row;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.core.error.TransportException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LinkCapacityTest {
     @Test
-    void shouldRefuseMoreMessagesThanTheLinkCanCarryThereAndBack() {
-        assertThatThrownBy(() -> LinkedRun.LinkCapacity.check("tun", 50_000, row("30k", "256")))
+    void shouldRejectRateAboveLinkCapacity() {
+        assertThatThrownBy(() -> EmulatedRunLink.LinkCapacity.check("tun", 50_000, row("30k", "256")))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("60,000 packets")
                 .hasMessageContaining("at most 25000");
@@ -19,21 +19,22 @@ class LinkCapacityTest {
 
     @Test
     void shouldCountThePacketsOfALongMessage() {
-        assertThatThrownBy(() -> LinkedRun.LinkCapacity.check("tun", 50_000, row("10k", "8192")))
+        assertThatThrownBy(() -> EmulatedRunLink.LinkCapacity.check("tun", 50_000, row("10k", "8192")))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("120,000 packets");
     }
 
     @Test
-    void shouldLetPassWhatItCanCarry() {
-        assertThatCode(() -> LinkedRun.LinkCapacity.check("tun", 50_000, row("25k", "256")))
+    void shouldAcceptRateWithinLinkCapacity() {
+        assertThatCode(() -> EmulatedRunLink.LinkCapacity.check("tun", 50_000, row("25k", "256")))
                 .doesNotThrowAnyException();
-        assertThatCode(() -> LinkedRun.LinkCapacity.check(
-                        "tun", 1, new Row("io.fizeau.bench.suite.Some.method", Map.of(), "method", 1)))
+        assertThatCode(() -> EmulatedRunLink.LinkCapacity.check(
+                        "tun", 1, new PlannedRow("io.fizeau.bench.suite.Some.method", Map.of(), "method", 1)))
                 .doesNotThrowAnyException();
     }
 
-    private static Row row(final String rate, final String bytes) {
-        return new Row("io.fizeau.bench.suite.Some.method", Map.of("rate", rate, "messageBytes", bytes), "method", 1);
+    private static PlannedRow row(final String rate, final String bytes) {
+        return new PlannedRow(
+                "io.fizeau.bench.suite.Some.method", Map.of("rate", rate, "messageBytes", bytes), "method", 1);
     }
 }

@@ -32,10 +32,10 @@ class JmhArgumentsTest {
     @Test
     void shouldTakeTimesFromTheProfileUnlessTheyAreGiven() {
         assertThat(JmhArguments.parse(List.of()).forkTime(Profile.STANDARD))
-                .isEqualTo(Duration.ofSeconds(8).plus(JmhArguments.COMPILING));
+                .isEqualTo(Duration.ofSeconds(8).plus(JmhArguments.JIT_WARM_UP_ESTIMATE));
         assertThat(JmhArguments.parse(List.of("-wi", "2", "-w", "500ms", "-i", "3"))
                         .forkTime(Profile.STANDARD))
-                .isEqualTo(Duration.ofSeconds(16).plus(JmhArguments.COMPILING));
+                .isEqualTo(Duration.ofSeconds(16).plus(JmhArguments.JIT_WARM_UP_ESTIMATE));
     }
 
     @ParameterizedTest
@@ -49,11 +49,11 @@ class JmhArgumentsTest {
         "-p transport=tcp-nio, --transports",
         "-p messageBytes=1, --sizes"
     })
-    void shouldRefuseInOneLineWhatIsNotForJmh(String arguments, String named) {
+    void shouldRejectUnsupportedOptionInOneLine(String arguments, String expectedFragment) {
         assertThatThrownBy(() -> JmhArguments.parse(List.of(arguments.split(" "))))
                 .isInstanceOf(TransportException.class)
                 .message()
-                .contains(named)
+                .contains(expectedFragment)
                 .hasLineCount(1);
     }
 }

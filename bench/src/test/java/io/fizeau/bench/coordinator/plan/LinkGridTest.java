@@ -11,18 +11,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The rows of the suites over a bad link, of the benchmarks and transports that there are. */
+/** Tests the planned rows of the impaired-link suites, with the installed benchmarks and transports. */
 class LinkGridTest {
     private static final List<String> SUITES = List.of("losses", "goodput", "blackout");
     private static final String OFFERED = "LossRecoveryBenchmark.offered";
 
     @Test
-    void shouldFitTheQuickProfileIntoItsTime() {
+    void shouldFitQuickProfileIntoItsBudget() {
         RunPlan plan = plan(Profile.QUICK, List.of(), List.of(), SUITES);
 
         assertThat(plan.estimate()).isBetween(Duration.ofMinutes(5), Duration.ofMinutes(35));
         assertThat(plan.forkTime())
-                .isEqualTo(Duration.ofSeconds(6).plus(JmhArguments.COMPILING).plus(RunPlanner.FORK_START));
+                .isEqualTo(Duration.ofSeconds(6)
+                        .plus(JmhArguments.JIT_WARM_UP_ESTIMATE)
+                        .plus(RunPlanner.FORK_OVERHEAD));
         assertThat(plan.transports())
                 .map(transport -> transport.spec().text())
                 .contains(
@@ -37,7 +39,7 @@ class LinkGridTest {
     }
 
     @Test
-    void shouldSetOurProtocolsBesideTcpAndAeronWhereThatMakesSense() {
+    void shouldCompareArqProtocolsWithTcpAndAeronWhereApplicable() {
         RunPlan plan = plan(Profile.QUICK, List.of(), List.of(), SUITES);
         String lossy = "offered 256 B 500/s loss=1%:delay=10ms";
 
@@ -51,7 +53,7 @@ class LinkGridTest {
     }
 
     @Test
-    void shouldNotWaitForEverForAMessageThatMayBeLost() {
+    void shouldPlanOnlyOpenLoopForUnreliableTransport() {
         RunPlan plan = plan(
                 Profile.QUICK, List.of("udp", "tcp-nio"), List.of("loss=2%:delay=1ms"), List.of("losses", "goodput"));
 
@@ -60,7 +62,7 @@ class LinkGridTest {
     }
 
     @Test
-    void shouldNotLeaveOutWhatIsInUseForTheSakeOfAMechanism() {
+    void shouldSkipArqProtocolsFirstWhenOverBudget() {
         RunPlan plan = plan(Profile.QUICK, List.of(), List.of(), List.of("roundtrip", "openloop", "throughput"));
 
         assertThat(plan.transports())
@@ -73,15 +75,15 @@ class LinkGridTest {
     private static List<String> rows(RunPlan plan, String transport) {
         return plan.rows().stream()
                 .filter(row -> row.transport().equals(transport))
-                .map(Row::measure)
+                .map(PlannedRow::scenarioLabel)
                 .toList();
     }
 
     @Test
-    void shouldNameEachRowByWhatTellsItApart() {
+    void shouldGiveEachRowDistinctName() {
         for (Profile profile : Profile.values()) {
             assertThat(plan(profile, List.of(), List.of(), SUITES).rows())
-                    .extracting(Row::toString)
+                    .extracting(PlannedRow::toString)
                     .doesNotHaveDuplicates();
         }
     }
@@ -125,7 +127,7 @@ class LinkGridTest {
     }
 
     @Test
-    void shouldPinNothingOfWhatIsNotTcp() {
+    void shouldPinTcpSettingsOnlyForTcp() {
         RunPlan plan = plan(Profile.THOROUGH, List.of("aeron-udp"), List.of(), List.of(OFFERED));
 
         assertThat(values(plan, "congestion")).containsExactly("host");
@@ -134,7 +136,7 @@ class LinkGridTest {
     }
 
     @Test
-    void shouldTakeWhatIsAskedForInPlaceOfTheGrid() {
+    void shouldReplaceGridWithSelectedImpairments() {
         RunPlan plan = plan(
                 Profile.QUICK,
                 List.of("tcp-nio"),
@@ -144,14 +146,14 @@ class LinkGridTest {
                 "congestion=reno,bbr");
 
         assertThat(plan.rows()).hasSize(12);
-        // What a loss does to latencies shows beside the same link without it.
+        // The same link without loss is the baseline for the effect of loss on latency.
         assertThat(values(plan, "impair")).containsExactly("delay=3ms", "loss=2%:delay=3ms");
         assertThat(values(plan, "congestion")).containsExactlyInAnyOrder("reno", "bbr");
-        assertThat(plan.rows().get(2).measure()).contains("loss=2%:delay=3ms", "reno");
+        assertThat(plan.rows().get(2).scenarioLabel()).contains("loss=2%:delay=3ms", "reno");
     }
 
     @Test
-    void shouldRefuseWhatCrossesNoNetwork() {
+    void shouldRejectTransportThatCrossesNoNetwork() {
         assertThatThrownBy(() -> plan(Profile.QUICK, List.of("inproc"), List.of("loss=1%"), List.of()))
                 .isInstanceOf(ExperimentException.class)
                 .hasMessageContaining("never cross a network");
@@ -173,7 +175,7 @@ class LinkGridTest {
                         impair,
                         0,
                         1,
-                        new ServerPlace("process"),
+                        new ServerLocation("process"),
                         JmhArguments.parse(List.of(jmh))));
     }
 }

@@ -17,7 +17,7 @@ public final class Plans {
             List<String> impairments,
             int rounds,
             long seed,
-            ServerPlace server,
+            ServerLocation server,
             JmhArguments jmh) {
         List<String> defaults = impairments.isEmpty()
                 ? List.of("roundtrip", "openloop", "throughput")
@@ -26,7 +26,7 @@ public final class Plans {
                 profile,
                 suites.isEmpty() ? defaults : suites,
                 transports,
-                List.of(Variant.DEFAULT),
+                List.of(PlannedVariant.DEFAULT),
                 "",
                 sizes,
                 rates,

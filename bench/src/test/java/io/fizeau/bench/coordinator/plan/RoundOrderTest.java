@@ -21,7 +21,7 @@ class RoundOrderTest {
     @Test
     void shouldKeepTheOrderOfStoredExperiments() {
         assertThat(rows(plan(5, ROUNDS, ROUNDS, 1, List.of()), 0))
-                .extracting(Row::transport)
+                .extracting(PlannedRow::transport)
                 .containsExactly("t2", "t3", "t4", "t0", "t1");
     }
 
@@ -55,11 +55,11 @@ class RoundOrderTest {
             RunPlan plan = plan(4, ROUNDS, ROUNDS, seed, variants);
             Map<String, List<String>> firstByScenario = new HashMap<>();
             for (int round = 0; round < count; round++) {
-                List<Row> order = rows(plan, round);
+                List<PlannedRow> order = rows(plan, round);
                 for (int start = 0; start < order.size(); start += count) {
-                    List<Row> block = order.subList(start, start + count);
+                    List<PlannedRow> block = order.subList(start, start + count);
                     assertThat(block)
-                            .extracting(Row::transport)
+                            .extracting(PlannedRow::transport)
                             .containsOnly(block.get(0).transport());
                     firstByScenario
                             .computeIfAbsent(block.get(0).transport(), any -> new ArrayList<>())
@@ -76,18 +76,18 @@ class RoundOrderTest {
     }
 
     private static RunPlan plan(int scenarios, int rowRounds, int rounds, long seed, List<String> names) {
-        List<Variant> variants = names.isEmpty()
-                ? List.of(Variant.DEFAULT)
-                : names.stream().map(Variant::named).toList();
-        List<Row> rows = variants.stream()
+        List<PlannedVariant> variants = names.isEmpty()
+                ? List.of(PlannedVariant.DEFAULT)
+                : names.stream().map(PlannedVariant::named).toList();
+        List<PlannedRow> rows = variants.stream()
                 .flatMap(variant -> IntStream.range(0, scenarios)
-                        .mapToObj(i -> new Row(
+                        .mapToObj(i -> new PlannedRow(
                                 "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
                 .toList();
         return new RunPlan(rows, rounds, seed, List.of(), Map.of(), Duration.ZERO, variants, "", SlicePlan.NONE);
     }
 
-    private static List<Row> rows(RunPlan plan, int round) {
+    private static List<PlannedRow> rows(RunPlan plan, int round) {
         return plan.order(round).stream().flatMap(List::stream).toList();
     }
 }

@@ -9,11 +9,11 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,26 +30,26 @@ class RunPlannerTest {
     private final Map<String, Map<String, List<String>>> benchmarks = new LinkedHashMap<>();
     private final Transports transports = Transports.of(
             List.of(
-                    new Named(
+                    new FakeTransport(
                             "slow",
-                            Availability.yes(),
+                            Availability.available(),
                             Set.of(Guarantee.CROSSES_PROCESSES, Guarantee.KEEPS_BOUNDARIES)),
-                    new Named(
+                    new FakeTransport(
                             "fast",
-                            Availability.yes(),
+                            Availability.available(),
                             Set.of(Guarantee.CROSSES_PROCESSES, Guarantee.KEEPS_BOUNDARIES)),
-                    new Named(
+                    new FakeTransport(
                             "far",
-                            Availability.no("no wire"),
+                            Availability.unavailable("no wire"),
                             Set.of(Guarantee.CROSSES_PROCESSES, Guarantee.KEEPS_BOUNDARIES)),
-                    new Named("near", Availability.yes(), Set.of(Guarantee.KEEPS_BOUNDARIES))),
+                    new FakeTransport("near", Availability.available(), Set.of(Guarantee.KEEPS_BOUNDARIES))),
             List.of());
 
     RunPlannerTest() {
         benchmarks.put(
                 CLOSED,
                 Map.of("transport", List.of("fast"), "messageBytes", List.of("32"), "server", List.of("process")));
-        // In alphabetical order, as the catalog has them.
+        // In alphabetical order, like the catalog.
         benchmarks.put(
                 OFFERED,
                 new TreeMap<>(
@@ -62,22 +62,22 @@ class RunPlannerTest {
                         "messageBytes",
                         List.of("32"),
                         "sends",
-                        List.of("each", "gathered")));
+                        List.of("each", "batched")));
     }
 
     @Test
-    void shouldMeasureAllThatCanRunAndSayWhatIsLeftOut() {
-        RunPlan plan = plan(request(Profile.QUICK, List.of(), List.of()));
+    void shouldPlanAvailableTransportsAndReportSkippedOnes() {
+        RunPlan plan = plan(experiment(Profile.QUICK, List.of(), List.of()));
 
         assertThat(plan.transports()).map(transport -> transport.spec().text()).containsExactly("near", "fast", "slow");
         assertThat(plan.skipped()).containsExactly(Map.entry("far", "no wire"));
-        assertThat(plan.rows()).as("of the floor, only latency").hasSize(2 + 2 * 3);
+        assertThat(plan.rows()).as("the noise floor has only latency rows").hasSize(2 + 2 * 3);
         assertThat(plan.forkCount()).isEqualTo(2 * 2 + 2 * 6 + 2 * 6 + 2 * 2);
     }
 
     @Test
     void shouldCompareTwoTransportsEvenIfTheyExceedTheBudget() {
-        RunPlan plan = plan(request(Profile.QUICK, List.of(), List.of(32, 64, 128, 256), List.of(), List.of(), 0));
+        RunPlan plan = plan(experiment(Profile.QUICK, List.of(), List.of(32, 64, 128, 256), List.of(), List.of(), 0));
 
         assertThat(plan.estimate()).isGreaterThan(Profile.QUICK.budget());
         assertThat(plan.hasComparison()).isTrue();
@@ -85,31 +85,31 @@ class RunPlannerTest {
 
     @Test
     void shouldRejectASizeThatFitsNoTransport() {
-        assertRefused(
-                request(Profile.QUICK, List.of("fast"), List.of(32, 4096)),
+        assertRejected(
+                experiment(Profile.QUICK, List.of("fast"), List.of(32, 4096)),
                 "4096 B exceeds its max message size of 1024 B");
     }
 
     @Test
-    void shouldLeaveOutATransportThatDoesNotKeepBoundaries() {
+    void shouldSkipTransportWithoutMessageBoundaries() {
         Transports bytes = Transports.of(
                 List.of(
-                        new Named("bytes", Availability.yes(), Set.of(Guarantee.CROSSES_PROCESSES)),
-                        new Named(
+                        new FakeTransport("bytes", Availability.available(), Set.of(Guarantee.CROSSES_PROCESSES)),
+                        new FakeTransport(
                                 "fast",
-                                Availability.yes(),
+                                Availability.available(),
                                 Set.of(Guarantee.CROSSES_PROCESSES, Guarantee.KEEPS_BOUNDARIES))),
                 List.of());
         RunPlan plan = Plans.planner(new BenchmarkCatalog(benchmarks), bytes)
-                .plan(request(Profile.QUICK, List.of(), List.of()));
+                .plan(experiment(Profile.QUICK, List.of(), List.of()));
 
         assertThat(plan.transports()).map(transport -> transport.spec().text()).containsExactly("fast");
         assertThat(plan.skipped().get("bytes")).contains("message boundaries");
     }
 
     @Test
-    void shouldTakeOtherParametersFromWhatFollowsTheDashes() {
-        RunPlan plan = plan(request(
+    void shouldTakeOtherParametersFromJmhArguments() {
+        RunPlan plan = plan(experiment(
                 Profile.QUICK, List.of("fast"), List.of(), List.of(), List.of("throughput"), 2, "-p", "sends=each"));
 
         assertThat(plan.rows())
@@ -119,52 +119,53 @@ class RunPlannerTest {
     }
 
     @Test
-    void shouldOfferTheRatesThatAreAskedFor() {
-        RunPlan plan =
-                plan(request(Profile.QUICK, List.of("fast"), List.of(), List.of("5k", "20k"), List.of("openloop"), 2));
+    void shouldUseSelectedRates() {
+        RunPlan plan = plan(
+                experiment(Profile.QUICK, List.of("fast"), List.of(), List.of("5k", "20k"), List.of("openloop"), 2));
 
         assertThat(plan.rows())
-                .extracting(row -> row.params().get("rate"), Row::measure)
+                .extracting(row -> row.params().get("rate"), PlannedRow::scenarioLabel)
                 .containsExactly(tuple("5k", "offered 32 B 5k/s"), tuple("20k", "offered 32 B 20k/s"));
     }
 
     @Test
-    void shouldRefuseARateThatCannotBeScheduled() {
+    void shouldRejectInvalidRate() {
         for (String rate : List.of("0", "-5", "fast", "2000M")) {
-            assertThatThrownBy(() ->
-                            request(Profile.QUICK, List.of("fast"), List.of(), List.of(rate), List.of("openloop"), 2))
+            assertThatThrownBy(() -> experiment(
+                            Profile.QUICK, List.of("fast"), List.of(), List.of(rate), List.of("openloop"), 2))
                     .isInstanceOf(ExperimentException.class)
                     .hasMessageContaining("rate=");
         }
     }
 
     @Test
-    void shouldRefuseWhatIsNotThere() {
-        assertRefused(request(Profile.QUICK, List.of("nope"), List.of()), "fast, near, slow");
-        assertRefused(request(Profile.QUICK, List.of("far"), List.of()), "no wire");
-        assertRefused(request(Profile.QUICK, List.of("fast", "fast"), List.of()), "twice");
-        assertRefused(request(Profile.QUICK, List.of("fast"), List.of(4096)), "4096");
-        assertRefused(request(Profile.QUICK, List.of(), List.of(), List.of(), List.of("nope"), 0), "roundtrip");
-        assertRefused(request(Profile.QUICK, List.of(), List.of(), List.of(), List.of(), 0, "-p", "nope=1"), "sends");
+    void shouldRejectUnknownOrUnavailableSelections() {
+        assertRejected(experiment(Profile.QUICK, List.of("nope"), List.of()), "fast, near, slow");
+        assertRejected(experiment(Profile.QUICK, List.of("far"), List.of()), "no wire");
+        assertRejected(experiment(Profile.QUICK, List.of("fast", "fast"), List.of()), "twice");
+        assertRejected(experiment(Profile.QUICK, List.of("fast"), List.of(4096)), "4096");
+        assertRejected(experiment(Profile.QUICK, List.of(), List.of(), List.of(), List.of("nope"), 0), "roundtrip");
+        assertRejected(
+                experiment(Profile.QUICK, List.of(), List.of(), List.of(), List.of(), 0, "-p", "nope=1"), "sends");
     }
 
-    private void assertRefused(Experiment request, String named) {
-        assertThatThrownBy(() -> plan(request))
+    private void assertRejected(Experiment experiment, String expectedFragment) {
+        assertThatThrownBy(() -> plan(experiment))
                 .isInstanceOf(ExperimentException.class)
                 .message()
-                .contains(named)
+                .contains(expectedFragment)
                 .hasLineCount(1);
     }
 
-    private RunPlan plan(Experiment request) {
-        return Plans.planner(new BenchmarkCatalog(benchmarks), transports).plan(request);
+    private RunPlan plan(Experiment experiment) {
+        return Plans.planner(new BenchmarkCatalog(benchmarks), transports).plan(experiment);
     }
 
-    private static Experiment request(Profile profile, List<String> specs, List<Integer> sizes) {
-        return request(profile, specs, sizes, List.of(), List.of(), 0);
+    private static Experiment experiment(Profile profile, List<String> specs, List<Integer> sizes) {
+        return experiment(profile, specs, sizes, List.of(), List.of(), 0);
     }
 
-    private static Experiment request(
+    private static Experiment experiment(
             Profile profile,
             List<String> specs,
             List<Integer> sizes,
@@ -181,11 +182,12 @@ class RunPlannerTest {
                 List.of(),
                 rounds,
                 1,
-                new ServerPlace("process"),
+                new ServerLocation("process"),
                 JmhArguments.parse(List.of(jmh)));
     }
 
-    private record Named(String name, Availability available, Set<Guarantee> promises) implements Transport {
+    private record FakeTransport(String name, Availability available, Set<Guarantee> guaranteeSet)
+            implements Transport {
         @Override
         public String description() {
             return "made up";
@@ -193,12 +195,12 @@ class RunPlannerTest {
 
         @Override
         public Guarantees guarantees(Settings settings) {
-            return new Guarantees(promises, 0, 1024);
+            return new Guarantees(guaranteeSet, 0, 1024);
         }
 
         @Override
-        public DrivingSupport driving(Settings settings) {
-            return DrivingSupport.BOTH;
+        public ThreadingSupport threadingSupport(Settings settings) {
+            return ThreadingSupport.BOTH;
         }
 
         @Override

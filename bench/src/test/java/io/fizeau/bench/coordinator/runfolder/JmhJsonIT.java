@@ -31,7 +31,7 @@ class JmhJsonIT {
     Path directory;
 
     @Test
-    void shouldMergeForksRunOneByOneAsIfJmhHadRunThemInOneGo() throws IOException, RunnerException {
+    void shouldMergeSeparateForksLikeSingleJmhInvocation() throws IOException, RunnerException {
         List<BenchmarkResult> forks = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             forks.addAll(run("TinyBenchmark.sampled").getBenchmarkResults());
@@ -66,10 +66,10 @@ class JmhJsonIT {
     }
 
     @Test
-    void shouldWriteTheSameWhenEachResultIsComputedOnce() throws RunnerException {
+    void shouldFormatMemoizedResultIdentically() throws RunnerException {
         RunResult result = run("TinyBenchmark.sampled");
 
-        assertThat(JmhJson.format(JmhJson.computed(result))).isEqualTo(JmhJson.format(result));
+        assertThat(JmhJson.format(JmhJson.memoize(result))).isEqualTo(JmhJson.format(result));
     }
 
     private static RunResult run(String benchmark) throws RunnerException {

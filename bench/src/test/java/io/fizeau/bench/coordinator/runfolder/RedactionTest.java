@@ -3,8 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.fizeau.bench.common.settings.LaunchSettings.UserIdentity;
-import io.fizeau.bench.coordinator.runfolder.RunFolder.NoiseFile;
+import io.fizeau.bench.common.settings.UserIdentity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,22 +26,23 @@ class RedactionTest {
     Path runs;
 
     @Test
-    void shouldLeaveOutNamesWhereTheyAreWords() {
-        assertThat(REDACTION.text("alice@lab.example.org:/home/alice/fizeau ran on lab, not in the runner of malice"))
+    void shouldRedactNamesOnlyAsWholeWords() {
+        assertThat(REDACTION.input("alice@lab.example.org:/home/alice/fizeau ran on lab, not in the runner of malice"))
                 .isEqualTo("<user>@<host>:~/fizeau ran on <host>, not in the runner of malice");
-        assertThat(REDACTION.text("localhost /home/alicent")).isEqualTo("localhost /home/alicent");
-        assertThat(Redaction.of(List.of(), new UserIdentity("root", "/root")).text("root=/dev/vda /root/x"))
+        assertThat(REDACTION.input("localhost /home/alicent")).isEqualTo("localhost /home/alicent");
+        assertThat(Redaction.of(List.of(), new UserIdentity("root", "/root")).input("root=/dev/vda /root/x"))
                 .isEqualTo("root=/dev/vda ~/x");
     }
 
     @Test
-    void shouldLeaveOutTheWorkingDirectory() {
+    void shouldRedactWorkingDirectory() {
         final Path here = Path.of("").toAbsolutePath();
-        assertThat(REDACTION.text("-Dplugins=" + here + "/wire:/opt" + here)).isEqualTo("-Dplugins=./wire:/opt" + here);
+        assertThat(REDACTION.input("-Dplugins=" + here + "/wire:/opt" + here))
+                .isEqualTo("-Dplugins=./wire:/opt" + here);
     }
 
     @Test
-    void shouldChangeNeitherNamesOfFieldsNorNumbersNorWhatReadersGoBy() {
+    void shouldPreserveKeysNumbersAndIdentifiers() {
         final String json = REDACTION.json(
                 "{\"lab\": \"lab\", \"transport\": \"tcp-nio?dir=/home/alice/x\", \"score\": 0.12345678901234567890, \"n\": [\"x lab\"]}");
         assertThat(json.replaceAll("\\s", ""))
@@ -52,7 +52,7 @@ class RedactionTest {
     }
 
     @Test
-    void shouldLeaveOutContainersAndWhatTheKernelWasToldOfItsFirstProcess() {
+    void shouldRedactContainerIdAndInitArguments() {
         final String id = "0123456789abcdef".repeat(4);
         final String json = REDACTION.json("{\"cgroup\": \"3:cpuset:/; 0::/docker/" + id + "\", \"jarSha256\": \"" + id
                 + "\", \"kernelCommandLine\": \"quiet rdinit=/boot/agent init=/x psi=1 -- --token 7\"}");
@@ -62,7 +62,7 @@ class RedactionTest {
     }
 
     @Test
-    void shouldLeaveOutNamesOfWhatIsWrittenPieceByPiece() {
+    void shouldRedactNamesSplitAcrossWrites() {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(REDACTION.filter(bytes), true, StandardCharsets.UTF_8)) {
             out.print("on la");
@@ -73,13 +73,13 @@ class RedactionTest {
     }
 
     @Test
-    void shouldLeaveTheHostOutOfEveryFileOfTheFolder() throws IOException {
+    void shouldRedactHostInEveryFile() throws IOException {
         final RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x", REDACTION);
         folder.writeManifest(RunFolderTest.manifest(
                 true, List.of("run", "--server", "lab:4000"), Map.of("hostName", "lab", "kernel", "built by a@lab")));
         folder.writeNoise(new NoiseFile(
                 NoiseFile.SCHEMA,
-                List.of(new NoiseFile.Fork(
+                List.of(new NoiseForkEntry(
                         0, "a.B.c", Map.of("server", "lab:4000"), JsonNodeFactory.instance.arrayNode()))));
         Files.createDirectories(folder.histograms());
         Files.writeString(folder.histograms().resolve("000-response.hlog"), "#server=lab:4000\n1,2,3,H+lab/\n");

@@ -25,21 +25,21 @@ class RunFolderTest {
     Path runs;
 
     @Test
-    void shouldNameTheFolderByTimeAndLabelAndNeverUseOneTwice() {
+    void shouldNameFolderByTimeAndLabelWithoutReuse() {
         assertThat(RunFolder.create(runs, STARTED, "x").path()).hasFileName("20260102T030405Z-x");
         assertThat(RunFolder.create(runs, STARTED, "x").path()).hasFileName("20260102T030405Z-x-2");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a/b", "..", "a b", "-x"})
-    void shouldRefuseALabelThatIsNoPartOfAFileName(String label) {
+    void shouldRejectLabelThatIsUnsafeInFileName(String label) {
         assertThatThrownBy(() -> RunFolder.checkedLabel(label))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("--label");
     }
 
     @Test
-    void shouldWriteTheManifestWholeAndLeaveNothingAside() throws IOException {
+    void shouldWriteManifestAtomicallyWithoutTemporaryFiles() throws IOException {
         RunFolder folder = RunFolder.create(runs, STARTED, "x");
         folder.writeManifest(manifest(false));
         folder.writeManifest(manifest(true));
@@ -49,7 +49,7 @@ class RunFolderTest {
         assertThat(json.get("schema").asText()).isEqualTo("fizeau.manifest/1");
         assertThat(json.get("complete").asBoolean()).isTrue();
         assertThat(json.get("rounds").get("seed").asLong()).isEqualTo(7);
-        assertThat(json.get("transports").get(0).get("kit").get("verdict").asText())
+        assertThat(json.get("transports").get(0).get("tck").get("verdict").asText())
                 .isEqualTo("NOT_RUN");
         assertThat(json.get("forks").get(0).get("params").get("transport").asText())
                 .isEqualTo("t");
@@ -61,23 +61,23 @@ class RunFolderTest {
     }
 
     @Test
-    void shouldTellWhatWasBuilt() {
-        BuildFacts facts = BuildFacts.read(runs);
+    void shouldReadBuildInfo() {
+        BuildInfo buildInfo = BuildInfo.read(runs);
 
-        assertThat(facts.version()).matches("\\d.*");
-        assertThat(facts.dependencies())
+        assertThat(buildInfo.version()).matches("\\d.*");
+        assertThat(buildInfo.dependencies())
                 .containsEntry("jmh", "1.37")
                 .allSatisfy((name, version) -> assertThat(version).matches("\\d.*"));
-        assertThat(facts.gitCommit()).isEqualTo("unavailable: no git working tree");
+        assertThat(buildInfo.gitCommit()).isEqualTo("unavailable: no git working tree");
     }
 
-    private static Manifest manifest(boolean isComplete) {
+    private static RunManifest manifest(boolean isComplete) {
         return manifest(isComplete, List.of("run"), Map.of("cpuModel", "unavailable: none"));
     }
 
-    static Manifest manifest(boolean isComplete, List<String> commandLine, Map<String, String> host) {
-        return new Manifest(
-                Manifest.SCHEMA,
+    static RunManifest manifest(boolean isComplete, List<String> commandLine, Map<String, String> host) {
+        return new RunManifest(
+                RunManifest.SCHEMA,
                 "x",
                 isComplete,
                 "",
@@ -86,13 +86,13 @@ class RunFolderTest {
                 "quick",
                 "LOOPBACK",
                 commandLine,
-                new BuildFacts("1", "c", "false", "h", Map.of()),
+                new BuildInfo("1", "c", "false", "h", Map.of()),
                 host,
                 Map.of(),
                 Map.of(),
                 "none",
-                new Manifest.Rounds(6, 6, 7),
-                List.of(new Manifest.TransportEntry(
+                new RoundsEntry(6, 6, 7),
+                List.of(new MeasuredTransportEntry(
                         "t",
                         "t",
                         List.of("reliable"),
@@ -102,12 +102,12 @@ class RunFolderTest {
                         false,
                         true,
                         "",
-                        Manifest.Kit.notRun("test"),
+                        TckEntry.notRun("test"),
                         null)),
-                List.of(new Manifest.LeftOut("u", "why")),
+                List.of(new SkippedEntry("u", "why")),
                 Map.of("clockCostNs", 22.5),
                 Map.of(),
-                List.of(new Manifest.Fork(
+                List.of(new ManifestForkEntry(
                         0, 0, 0, "jmh/000.json", "a.B.c", Map.of("transport", "t"), "OK", "", "", "", Map.of())),
                 null,
                 null,

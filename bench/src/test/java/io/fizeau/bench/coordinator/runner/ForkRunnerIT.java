@@ -3,13 +3,12 @@ package io.fizeau.bench.coordinator.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fizeau.bench.coordinator.plan.BenchmarkCatalog.BenchmarkEntries;
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Profile;
-import io.fizeau.bench.coordinator.plan.Row;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Forks that start from an archive of classes, which HotSpot makes of jars only. */
+/** Tests forks that start from a CDS archive, which HotSpot creates only for jars. */
 @Timeout(120)
 class ForkRunnerIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
@@ -29,11 +28,11 @@ class ForkRunnerIT {
     Path directory;
 
     @Test
-    void shouldMapTheClassesThatAnotherForkHasLoaded() throws IOException {
+    void shouldMapClassesFromCdsArchive() throws IOException {
         assumeTrue(Files.exists(JAR), "target/benchmarks.jar is not built");
         RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "classes");
         JmhArguments jmh = JmhArguments.parse(List.of("-wi", "0", "-i", "1", "-r", "50ms"));
-        Row row = new Row(
+        PlannedRow row = new PlannedRow(
                 "io.fizeau.bench.suite.RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio", "messageBytes", "32"),
                 "closed",
@@ -44,7 +43,7 @@ class ForkRunnerIT {
             runner.archiveClasses(row);
             assertThat(Files.readString(folder.jmhLog())).doesNotContain("TcpNioTransport source: shared");
             assertThat(folder.histograms())
-                    .as("nothing is kept of it")
+                    .as("the training fork leaves no histograms")
                     .satisfiesAnyOf(
                             path -> assertThat(path).doesNotExist(),
                             path -> assertThat(path).isEmptyDirectory());
@@ -53,10 +52,10 @@ class ForkRunnerIT {
 
             assertThat(outcome.reason()).isEmpty();
             assertThat(Files.readString(folder.jmhLog())).contains("TcpNioTransport source: shared objects file");
-            assertThat(JmhJson.comparable(outcome.result().getParams()).getJvmArgs())
-                    .as("what a reader of the run can repeat")
+            assertThat(JmhJson.normalize(outcome.result().getParams()).getJvmArgs())
+                    .as("recorded JVM options are reproducible")
                     .noneMatch(argument -> argument.contains("classes.jsa"));
         }
-        assertThat(folder.histograms()).as("of the measured fork").isDirectoryContaining("glob:**/000*");
+        assertThat(folder.histograms()).as("histograms of the measured fork").isDirectoryContaining("glob:**/000*");
     }
 }

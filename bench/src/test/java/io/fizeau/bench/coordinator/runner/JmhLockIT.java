@@ -18,21 +18,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lock while another process has it. */
+/** Tests the lock while another process holds it. */
 @Timeout(60)
 class JmhLockIT {
-    private static final String IGNORE = "jmh.ignoreLock";
+    private static final String IGNORE_LOCK_PROPERTY = "jmh.ignoreLock";
 
     @TempDir
     Path directory;
 
-    private final String ignoreBefore = System.getProperty(IGNORE, "false");
+    private final String ignoreBefore = System.getProperty(IGNORE_LOCK_PROPERTY, "false");
     private Path file;
-    private Process other;
+    private Process holder;
 
     /** Holds a lock until its input ends. */
-    static final class Holder {
-        private Holder() {}
+    static final class LockHolder {
+        private LockHolder() {}
 
         public static void main(String[] arguments) throws IOException {
             try (FileChannel channel = FileChannel.open(
@@ -45,27 +45,27 @@ class JmhLockIT {
     }
 
     @BeforeEach
-    void lockElsewhere() throws IOException {
+    void lockInOtherProcess() throws IOException {
         file = directory.resolve("jmh.lock");
-        other = new ProcessBuilder(
+        holder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Holder.class.getName(),
+                        LockHolder.class.getName(),
                         file.toString())
                 .start();
-        assertThat(other.inputReader().readLine()).isEqualTo("true");
+        assertThat(holder.inputReader().readLine()).isEqualTo("true");
     }
 
     @AfterEach
-    void end() {
-        other.destroyForcibly();
-        System.setProperty(IGNORE, ignoreBefore);
+    void tearDown() {
+        holder.destroyForcibly();
+        System.setProperty(IGNORE_LOCK_PROPERTY, ignoreBefore);
     }
 
     @Test
-    void shouldRefuseAndNameTheOptionThatWaits() {
-        assertThatThrownBy(() -> JmhLock.holding(file, null, () -> "measured"))
+    void shouldFailAndSuggestWaitOption() {
+        assertThatThrownBy(() -> JmhLock.withLock(file, null, () -> "measured"))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("--wait");
     }
@@ -74,12 +74,12 @@ class JmhLockIT {
     void shouldWaitUntilTheOtherMeasurementHasEnded() {
         List<Long> waited = new ArrayList<>();
 
-        String result = JmhLock.holding(
+        String result = JmhLock.withLock(
                 file,
                 seconds -> {
                     waited.add(seconds);
                     if (seconds == 1) {
-                        letGo();
+                        releaseLock();
                     }
                 },
                 () -> "measured");
@@ -88,9 +88,9 @@ class JmhLockIT {
         assertThat(waited).startsWith(0L, 1L);
     }
 
-    private void letGo() {
+    private void releaseLock() {
         try {
-            other.getOutputStream().close();
+            holder.getOutputStream().close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.fizeau.bench.common.settings.LaunchSettings.Terminal;
-import io.fizeau.bench.coordinator.runfolder.BuildFacts.Git;
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.ByteArrayOutputStream;
@@ -24,21 +24,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Revisions of a repository whose build is a line of shell. */
+/** Tests revisions of a repository whose build is a one-line shell script. */
 class RevisionTest {
     @TempDir
     Path directory;
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    private final Terminal terminal = new Terminal(new PrintStream(said, true, StandardCharsets.UTF_8), false, 80);
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Terminal terminal = new Terminal(new PrintStream(output, true, StandardCharsets.UTF_8), false, 80);
     private Path tree;
     private Path cache;
 
     @BeforeEach
-    void makeARepository() throws IOException, InterruptedException {
+    void createRepository() throws IOException, InterruptedException {
         tree = Files.createDirectory(directory.resolve("tree"));
         cache = directory.resolve("cache");
-        new BuildJar().write(directory.resolve("made.jar"));
+        new FakeBuildJar().write(directory.resolve("made.jar"));
         git("init", "-q");
         commit("empty", "README.md", "nothing to build");
         Files.createDirectory(tree.resolve("bench"));
@@ -51,39 +51,39 @@ class RevisionTest {
     }
 
     @Test
-    void shouldBuildACommitOnceWhateverTheTreeIsAt() throws IOException, InterruptedException {
+    void shouldBuildCommitOnceRegardlessOfWorkingTree() throws IOException, InterruptedException {
         Files.writeString(tree.resolve("mvnw"), "exit 9\n");
-        Path kept = cache.resolve(Git.ask(tree, "rev-parse", "HEAD"));
-        leaveBehind(kept);
+        Path cacheDirectory = cache.resolve(GitCommand.run(tree, "rev-parse", "HEAD"));
+        createStaleSources(cacheDirectory);
 
-        OtherBuild build = Revision.find("HEAD", tree, cache).build(terminal);
+        ExternalBuild build = Revision.find("HEAD", tree, cache).build(terminal);
 
-        assertThat(build.facts().gitCommit()).isEqualTo(Git.ask(tree, "rev-parse", "HEAD"));
-        assertThat(build.facts().gitDirty()).isEqualTo("false");
+        assertThat(build.buildInfo().gitCommit()).isEqualTo(GitCommand.run(tree, "rev-parse", "HEAD"));
+        assertThat(build.buildInfo().gitDirty()).isEqualTo("false");
         assertThat(build.jar())
-                .isEqualTo(cache.resolve(build.facts().gitCommit()).resolve("benchmarks.jar"));
-        assertKeptAlone(kept);
+                .isEqualTo(cache.resolve(build.buildInfo().gitCommit()).resolve("benchmarks.jar"));
+        assertOnlyJarAndLog(cacheDirectory);
         assertThat(text()).contains("Building HEAD (");
-        said.reset();
-        leaveBehind(kept);
+        output.reset();
+        createStaleSources(cacheDirectory);
 
         assertThat(Revision.find("HEAD^{commit}", tree, cache).build(terminal)).satisfies(again -> {
-            assertThat(again.facts()).isEqualTo(build.facts());
+            assertThat(again.buildInfo()).isEqualTo(build.buildInfo());
             assertThat(text()).isEmpty();
         });
-        assertKeptAlone(kept);
+        assertOnlyJarAndLog(cacheDirectory);
     }
 
     @Test
     @Timeout(120)
-    void shouldLeaveNothingBehindWhenItsProcessIsEnded() throws IOException, InterruptedException {
+    void shouldCleanUpWhenProcessIsTerminated() throws IOException, InterruptedException {
         Path started = directory.resolve("started");
         commit("slow", "mvnw", "touch '" + started + "'; while :; do sleep 0.1; done\n");
         Process building = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Building.class.getName(),
+                        BuildMain.class.getName(),
                         tree.toString(),
                         cache.toString())
                 .redirectOutput(directory.resolve("out.txt").toFile())
@@ -96,11 +96,11 @@ class RevisionTest {
             building.waitFor();
 
             assertThat(maven).isNotEmpty();
-            // Whose parent has ended is there until somebody else asks how it ended.
+            // An orphaned process remains a zombie until it is reaped.
             await().atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(maven).noneMatch(ProcessHandle::isAlive));
-            try (Stream<Path> left = Files.list(cache.resolve(Git.ask(tree, "rev-parse", "HEAD")))) {
-                assertThat(left.map(file -> file.getFileName().toString())).containsExactly("build.log");
+            try (Stream<Path> remaining = Files.list(cache.resolve(GitCommand.run(tree, "rev-parse", "HEAD")))) {
+                assertThat(remaining.map(file -> file.getFileName().toString())).containsExactly("build.log");
             }
         } finally {
             building.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -109,12 +109,12 @@ class RevisionTest {
     }
 
     @Test
-    void shouldSayWhyARevisionCannotBeBuilt() throws IOException {
+    void shouldReportWhyBuildFailed() throws IOException {
         assertThatThrownBy(() -> Revision.find("HEAD~1", tree, cache).build(terminal))
                 .isInstanceOf(TransportException.class)
                 .message()
                 .startsWith("--against HEAD~1 (")
-                .contains("cannot be built: no such symbol; all of it is in ", "build.log")
+                .contains("cannot be built: no such symbol; the full log is in ", "build.log")
                 .hasLineCount(1);
         assertThatThrownBy(() -> Revision.find("HEAD~2", tree, cache).build(terminal))
                 .isInstanceOf(TransportException.class)
@@ -125,29 +125,29 @@ class RevisionTest {
     }
 
     @Test
-    void shouldRefuseWhatIsNoRevision() {
-        for (String asked : new String[] {"nosuch", "--help", "HEAD:README.md", ""}) {
-            assertThatThrownBy(() -> Revision.find(asked, tree, cache))
-                    .as(asked)
+    void shouldRejectUnknownRevision() {
+        for (String name : new String[] {"nosuch", "--help", "HEAD:README.md", ""}) {
+            assertThatThrownBy(() -> Revision.find(name, tree, cache))
+                    .as(name)
                     .isInstanceOf(TransportException.class)
                     .message()
-                    .contains("is neither a jar that is there nor a revision of this repository")
+                    .contains("is neither an existing jar nor a revision of this repository")
                     .hasLineCount(1);
         }
         assertThatThrownBy(() -> Revision.find("HEAD", directory, cache))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("is no git working tree");
+                .hasMessageContaining("is not a git working tree");
     }
 
-    /** As a build that was killed. */
-    private static void leaveBehind(Path kept) throws IOException {
-        Path source = ScratchDirectory.create(Files.createDirectories(kept), "source");
+    /** Simulates a killed build. */
+    private static void createStaleSources(Path cacheDirectory) throws IOException {
+        Path source = ScratchDirectory.create(Files.createDirectories(cacheDirectory), "source");
         Files.setLastModifiedTime(source, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
     }
 
-    private static void assertKeptAlone(Path kept) throws IOException {
-        try (Stream<Path> left = Files.list(kept)) {
-            assertThat(left.map(file -> file.getFileName().toString()))
+    private static void assertOnlyJarAndLog(Path cacheDirectory) throws IOException {
+        try (Stream<Path> remaining = Files.list(cacheDirectory)) {
+            assertThat(remaining.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder("benchmarks.jar", "build.log");
         }
     }
@@ -168,16 +168,16 @@ class RevisionTest {
     }
 
     private void git(String... arguments) throws IOException, InterruptedException {
-        Git.ask(tree, arguments);
+        GitCommand.run(tree, arguments);
     }
 
     private String text() {
-        return said.toString(StandardCharsets.UTF_8);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
-    /** Builds a revision in a process of its own. */
-    static final class Building {
-        private Building() {}
+    /** A main class that builds a revision in a separate process. */
+    static final class BuildMain {
+        private BuildMain() {}
 
         public static void main(String[] arguments) {
             Revision.find("HEAD", Path.of(arguments[0]), Path.of(arguments[1]))

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
 import io.fizeau.bench.coordinator.plan.Profile;
-import io.fizeau.bench.coordinator.plan.Row;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.progress.PlainProgress;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
-import io.fizeau.bench.coordinator.runner.RunRecord.ForkOutcome;
 import io.fizeau.bench.coordinator.selftest.ForkSeries;
 import io.fizeau.results.run.Slices;
 import java.io.ByteArrayOutputStream;
@@ -45,8 +44,8 @@ class ScenarioRunnerIT {
 
     @Test
     void shouldShrinkTheGroupWhenMemoryIsShort() {
-        List<Row> rows = Stream.of("tcp-blocking", "tcp-nio?wait=select", "uds?wait=select")
-                .map(transport -> ForkSeries.closed(transport, 1))
+        List<PlannedRow> rows = Stream.of("tcp-blocking", "tcp-nio?wait=select", "uds?wait=select")
+                .map(transport -> ForkSeries.closedLoop(transport, 1))
                 .toList();
 
         List<ForkOutcome> outcomes = runSliced(rows, () -> liveForks() < 2 ? 1L << 40 : 0);
@@ -62,8 +61,9 @@ class ScenarioRunnerIT {
 
     @Test
     void shouldRepeatABenchmarkThatIgnoresTheSlices() {
-        List<Row> rows = Stream.of("a", "b")
-                .map(name -> new Row(TinyBenchmark.class.getName() + ".sampled", Map.of("transport", name), name, 1))
+        List<PlannedRow> rows = Stream.of("a", "b")
+                .map(name ->
+                        new PlannedRow(TinyBenchmark.class.getName() + ".sampled", Map.of("transport", name), name, 1))
                 .toList();
 
         assertThat(runSliced(rows, () -> 1L << 40)).hasSize(2).allSatisfy(outcome -> {
@@ -79,9 +79,9 @@ class ScenarioRunnerIT {
                 .count();
     }
 
-    private List<ForkOutcome> runSliced(List<Row> rows, LongSupplier availableBytes) {
+    private List<ForkOutcome> runSliced(List<PlannedRow> rows, LongSupplier availableBytes) {
         JmhArguments jmh = JmhArguments.parse(List.of("-wi", "1", "-w", "50ms", "-r", "40ms"));
-        Map<Row, Slicing> sliced =
+        Map<PlannedRow, Slicing> sliced =
                 rows.stream().collect(Collectors.toMap(row -> row, row -> Slicing.of(row, Profile.QUICK, jmh)));
         RunPlan plan = new RunPlan(rows, 1, 1, List.of(), Duration.ZERO)
                 .with(new SlicePlan(sliced, Map.of(), ""), Duration.ZERO);

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
-import io.fizeau.bench.coordinator.selftest.Outcome.Verdict;
-import io.fizeau.bench.coordinator.selftest.Sockperf.Protocol;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.link.namespace.Command;
+import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class SockperfIT {
-    private final SockperfCrossCheck check = new SockperfCrossCheck("no-such-sockperf", Protocol.TCP, "tcp-nio");
+    private final SockperfCrossCheck check =
+            new SockperfCrossCheck("no-such-sockperf", SockperfProtocol.TCP, "tcp-nio");
 
     @Test
     void shouldMeasureAndLeaveNoProcess(@TempDir final Path directory) throws IOException {
-        final Optional<Path> installed = Command.find("sockperf");
+        final Optional<Path> installed = SystemCommand.find("sockperf");
         assumeTrue(installed.isPresent(), "sockperf is not installed");
         // A unique path identifies the processes even if they are orphaned.
         // The wrapper makes sockperf block, because spinning yields too few samples on a busy machine.
@@ -36,9 +35,9 @@ class SockperfIT {
         final Sockperf sockperf =
                 new Sockperf(program, CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed()));
 
-        assertThat(sockperf.medianRttUs(Protocol.TCP, 32, Duration.ofSeconds(2)))
+        assertThat(sockperf.medianRttUs(SockperfProtocol.TCP, 32, Duration.ofSeconds(2)))
                 .isPositive();
-        assertThatThrownBy(() -> sockperf.medianRttUs(Protocol.UDP, 1, Duration.ofSeconds(1)))
+        assertThatThrownBy(() -> sockperf.medianRttUs(SockperfProtocol.UDP, 1, Duration.ofSeconds(1)))
                 .isInstanceOf(TransportException.class);
 
         assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
@@ -46,19 +45,19 @@ class SockperfIT {
     }
 
     @Test
-    @SuppressWarnings("NullAway") // a skipped experiment must not use the runner
+    @SuppressWarnings("NullAway") // a skipped self-test must not use the runner
     void shouldBeSkippedIfSockperfIsMissing() {
-        assertThat(check.run(null)).extracting(Outcome::verdict).containsExactly(Verdict.SKIPPED);
+        assertThat(check.run(null)).extracting(SelfTestOutcome::verdict).containsExactly(SelfTestVerdict.SKIPPED);
     }
 
     @Test
     void shouldTolerateAnOutlierButNotAFactorOfTwo() {
-        assertThat(check.judge("p50", new double[] {8, 16, 16}, new double[] {8, 8, 15})
+        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {8, 8, 15})
                         .verdict())
-                .isEqualTo(Verdict.OK);
-        assertThat(check.judge("p50", new double[] {8, 16, 16}, new double[] {4, 8, 15})
+                .isEqualTo(SelfTestVerdict.OK);
+        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {4, 8, 15})
                         .verdict())
-                .isEqualTo(Verdict.OFF);
+                .isEqualTo(SelfTestVerdict.FAILED);
     }
 
     @Test

@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.sweep.RateSearch.Bracket;
-import io.fizeau.bench.coordinator.sweep.RateSearch.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,114 +10,120 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The search on made-up transports whose edge is known. */
+/** Tests the search against simulated transports with a known saturation rate. */
 class RateSearchTest {
     private static final long SEED = 20_260_101;
     private static final int TRIALS = 3_000;
-    private static final double FROM = 1_000;
-    private static final double LIMIT = 1e8;
+    private static final double INITIAL_RATE = 1_000;
+    private static final double MAX_RATE = 1e8;
     private static final double PRECISION = 0.05;
     private static final int REPEATS = 3;
 
     @Test
-    void shouldDoubleUntilARateFailsAndThenCloseIn() {
+    void shouldDoubleUntilFailureThenBisect() {
         List<Double> probed = new ArrayList<>();
-        Bracket bracket = run(search(), rate -> below(10_000, rate), probed);
+        RateBracket bracket = run(search(), rate -> outcomeAt(10_000, rate), probed);
 
         assertThat(probed.subList(0, 7))
                 .containsExactly(1_000.0, 2_000.0, 4_000.0, 8_000.0, 16_000.0, 16_000.0, 16_000.0);
-        assertThat(bracket.state()).isEqualTo(Bracket.State.FOUND);
-        assertThat(bracket.heldPerSecond()).isLessThanOrEqualTo(10_000);
+        assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
+        assertThat(bracket.sustainedPerSecond()).isLessThanOrEqualTo(10_000);
         assertThat(bracket.failedPerSecond()).isGreaterThan(10_000);
-        assertThat(bracket.failedPerSecond() / bracket.heldPerSecond()).isLessThanOrEqualTo(1 + PRECISION);
-        assertThat(probed.stream().filter(rate -> rate == bracket.heldPerSecond()))
+        assertThat(bracket.failedPerSecond() / bracket.sustainedPerSecond()).isLessThanOrEqualTo(1 + PRECISION);
+        assertThat(probed.stream().filter(rate -> rate == bracket.sustainedPerSecond()))
                 .hasSize(REPEATS);
         assertThat(probed.stream().filter(rate -> rate == bracket.failedPerSecond()))
                 .hasSize(REPEATS);
     }
 
     @Test
-    void shouldSayThatNothingHeldWhenTheFirstRateFails() {
+    void shouldReportNoSustainedRateWhenInitialRateFails() {
         List<Double> probed = new ArrayList<>();
-        Bracket bracket = run(search(), rate -> Outcome.FAILS, probed);
+        RateBracket bracket = run(search(), rate -> ProbeOutcome.FAIL, probed);
 
-        assertThat(bracket).isEqualTo(new Bracket(0, FROM, Bracket.State.NONE_HELD));
+        assertThat(bracket).isEqualTo(new RateBracket(0, INITIAL_RATE, RateBracket.SearchState.NONE_SUSTAINED));
         assertThat(probed).hasSize(REPEATS);
     }
 
     @Test
-    void shouldEndAtTheHighestRateThatCanBeOffered() {
+    void shouldStopAtMaxRate() {
         List<Double> probed = new ArrayList<>();
-        Bracket bracket = run(new RateSearch(FROM, 5_000, PRECISION, REPEATS), rate -> Outcome.HOLDS, probed);
+        RateBracket bracket =
+                run(new RateSearch(INITIAL_RATE, 5_000, PRECISION, REPEATS), rate -> ProbeOutcome.PASS, probed);
 
-        assertThat(bracket.state()).isEqualTo(Bracket.State.NO_LIMIT);
-        assertThat(bracket.heldPerSecond()).isEqualTo(4_000);
+        assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.NO_LIMIT);
+        assertThat(bracket.sustainedPerSecond()).isEqualTo(4_000);
         assertThat(probed).containsExactly(1_000.0, 2_000.0, 4_000.0, 4_000.0, 4_000.0);
     }
 
     @Test
-    void shouldRiseOverASlipAndOverARateThatCannotTell() {
+    void shouldContinueRampUpAfterTransientFailureOrInconclusiveProbe() {
         List<Double> probed = new ArrayList<>();
-        Bracket bracket = run(
+        RateBracket bracket = run(
                 search(),
                 rate -> rate == 1_000
-                        ? Outcome.UNCLEAR
+                        ? ProbeOutcome.INCONCLUSIVE
                         : rate == 2_000
                                         && probed.stream()
                                                         .filter(each -> each == 2_000)
                                                         .count()
                                                 == 1
-                                ? Outcome.FAILS
-                                : below(10_000, rate),
+                                ? ProbeOutcome.FAIL
+                                : outcomeAt(10_000, rate),
                 probed);
 
-        assertThat(bracket.state()).isEqualTo(Bracket.State.FOUND);
-        assertThat(bracket.heldPerSecond()).isBetween(9_000.0, 10_000.0);
+        assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
+        assertThat(bracket.sustainedPerSecond()).isBetween(9_000.0, 10_000.0);
     }
 
     @Test
     void shouldWidenTheBracketToWhereRepeatsAgree() {
         List<Double> probed = new ArrayList<>();
-        // Between 9 000 and 12 000 forks take turns.
-        Bracket bracket = run(
+        // Between 9,000 and 12,000, outcomes alternate.
+        RateBracket bracket = run(
                 search(),
-                rate -> rate < 9_000 || (rate < 12_000 && probed.size() % 2 == 0) ? Outcome.HOLDS : Outcome.FAILS,
+                rate -> rate < 9_000 || (rate < 12_000 && probed.size() % 2 == 0)
+                        ? ProbeOutcome.PASS
+                        : ProbeOutcome.FAIL,
                 probed);
 
-        assertThat(bracket.state()).isEqualTo(Bracket.State.DISPUTED);
-        assertThat(bracket.heldPerSecond()).isBetween(8_500.0, 9_000.0);
+        assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.INCONSISTENT);
+        assertThat(bracket.sustainedPerSecond()).isBetween(8_500.0, 9_000.0);
         assertThat(bracket.failedPerSecond()).isBetween(12_000.0, 12_700.0);
     }
 
     @Test
-    void shouldSayThatItIsUnfinishedUntilItIsOver() {
+    void shouldReportUnfinishedDuringSearch() {
         RateSearch search = search();
-        search.onOutcome(search.next().orElseThrow(), Outcome.HOLDS);
+        search.onOutcome(search.next().orElseThrow(), ProbeOutcome.PASS);
 
-        assertThat(search.bracket()).isEqualTo(new Bracket(FROM, Double.NaN, Bracket.State.UNFINISHED));
-        assertThat(search.probesLeft()).isPositive();
+        assertThat(search.bracket())
+                .isEqualTo(new RateBracket(INITIAL_RATE, Double.NaN, RateBracket.SearchState.UNFINISHED));
+        assertThat(search.remainingProbes()).isPositive();
     }
 
     /**
-     * A fork's edge is the true one times exp(spread x a normal variate), and a share of the forks fails for no reason at all, as in a
-     * slow moment of the machine.
+     * A fork's saturation rate is log-normally distributed around the true one, and a fraction of the forks fails
+     * spuriously, as with host noise.
      */
     @ParameterizedTest
     @CsvSource({"0, 0", "0.01, 0", "0.03, 0", "0.05, 0", "0.10, 0", "0.03, 0.05", "0, 0.10"})
-    void shouldHoldTheTrueEdgeInNineOfTenBracketsWhateverTheNoise(double spread, double slips) {
+    void shouldBracketTrueRateInNinetyPercentOfNoisySearches(double spread, double spuriousFailureRate) {
         Random random = new Random(SEED);
         int covered = 0;
         int probes = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
-            double edge = FROM * Math.exp(Math.log(4) + random.nextDouble() * Math.log(500));
+            double saturationRate = INITIAL_RATE * Math.exp(Math.log(4) + random.nextDouble() * Math.log(500));
             List<Double> probed = new ArrayList<>();
-            Bracket bracket = run(
+            RateBracket bracket = run(
                     search(),
-                    rate -> random.nextDouble() < slips
-                            ? Outcome.FAILS
-                            : below(edge * Math.exp(spread * random.nextGaussian()), rate),
+                    rate -> random.nextDouble() < spuriousFailureRate
+                            ? ProbeOutcome.FAIL
+                            : outcomeAt(saturationRate * Math.exp(spread * random.nextGaussian()), rate),
                     probed);
-            covered += bracket.heldPerSecond() <= edge && edge <= bracket.failedPerSecond() ? 1 : 0;
+            covered += bracket.sustainedPerSecond() <= saturationRate && saturationRate <= bracket.failedPerSecond()
+                    ? 1
+                    : 0;
             probes += probed.size();
         }
 
@@ -128,19 +132,19 @@ class RateSearchTest {
     }
 
     private static RateSearch search() {
-        return new RateSearch(FROM, LIMIT, PRECISION, REPEATS);
+        return new RateSearch(INITIAL_RATE, MAX_RATE, PRECISION, REPEATS);
     }
 
-    private static Outcome below(double edge, double rate) {
-        return rate <= edge ? Outcome.HOLDS : Outcome.FAILS;
+    private static ProbeOutcome outcomeAt(double saturationRate, double rate) {
+        return rate <= saturationRate ? ProbeOutcome.PASS : ProbeOutcome.FAIL;
     }
 
-    private static Bracket run(RateSearch search, DoubleFunction<Outcome> transport, List<Double> probed) {
+    private static RateBracket run(RateSearch search, DoubleFunction<ProbeOutcome> transport, List<Double> probed) {
         while (search.next().isPresent()) {
             double rate = search.next().getAsDouble();
             probed.add(rate);
             search.onOutcome(rate, transport.apply(rate));
-            assertThat(probed).hasSizeLessThanOrEqualTo(RateSearch.MOST_PROBES);
+            assertThat(probed).hasSizeLessThanOrEqualTo(RateSearch.MAX_PROBES);
         }
         return search.bracket();
     }

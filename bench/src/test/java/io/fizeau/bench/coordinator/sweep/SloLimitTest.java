@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.coordinator.sweep.SweepPlan.SloLimit;
 import io.fizeau.core.error.TransportException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SloLimitTest {
     @Test
-    void shouldReadPercentilesAndTimesWithTheirUnit() {
+    void shouldParsePercentilesAndTimeUnits() {
         assertThat(SloLimit.parse(List.of("p50=20us", "p99.9=1.5ms", "max=1s")))
                 .containsExactly(
                         new SloLimit("p50", 50, 20_000, "p50=20us"),
@@ -33,7 +32,7 @@ class SloLimitTest {
                 "p99=0us   | more than 0",
                 "p99=2s    | at most 1s",
             })
-    void shouldRefuseInOneLineWhatIsNoLimit(String text, String named) {
+    void shouldRejectMalformedLimitWithOneLineMessage(String text, String named) {
         assertThatThrownBy(() -> SloLimit.parse(List.of(text)))
                 .isInstanceOf(TransportException.class)
                 .message()
@@ -42,7 +41,7 @@ class SloLimitTest {
     }
 
     @Test
-    void shouldRefuseTwoLimitsToOnePercentile() {
+    void shouldRejectDuplicatePercentile() {
         assertThatThrownBy(() -> SloLimit.parse(List.of("p99=1ms", "p99=2ms"))).hasMessageContaining("twice");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import io.fizeau.bench.fork.load.Arrivals.Schedule;
 import io.fizeau.core.error.TransportException;
 import java.util.Arrays;
 import org.assertj.core.data.Percentage;
@@ -15,8 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ArrivalsTest {
     @Test
-    void shouldNotDriftHoweverUnevenTheInterval() {
-        final Schedule schedule = Arrivals.parse("constant", 3, 0).newSchedule();
+    void shouldNotDriftWithFractionalInterval() {
+        final SendSchedule schedule = Arrivals.parse("constant", 3, 0).newSchedule();
         long offset = 0;
         for (long n = 1; n <= 3_000_000 + 1; n++) {
             offset = schedule.nextOffsetNs();
@@ -24,10 +23,10 @@ class ArrivalsTest {
         assertThat(offset).isCloseTo(1_000_000_333_333_333L, within(1L));
     }
 
-    /** The timer of a host interrupts every 4 ms, which are 40 intervals. */
+    /** The host's timer interrupts every 4 ms, which is 40 intervals. */
     @Test
-    void shouldNotKeepStepWithTheTimerOfTheHost() {
-        final Schedule schedule = Arrivals.parse("constant", 10_000, 0).newSchedule();
+    void shouldNotPhaseLockWithHostTimer() {
+        final SendSchedule schedule = Arrivals.parse("constant", 10_000, 0).newSchedule();
         final int[] tenths = new int[10];
         long before = 0;
         for (int n = 0; n < 80_000; n++) {
@@ -43,7 +42,7 @@ class ArrivalsTest {
 
     @Test
     void shouldSendABurstAtOnceAndKeepTheMeanRate() {
-        final Schedule schedule = Arrivals.parse("burst:4", 1_000, 0).newSchedule();
+        final SendSchedule schedule = Arrivals.parse("burst:4", 1_000, 0).newSchedule();
         for (long n = 0; n < 40; n++) {
             assertThat(schedule.nextOffsetNs()).as("message %d", n).isEqualTo((n / 4 * 4 + 1) * 1_000_000);
         }
@@ -51,10 +50,10 @@ class ArrivalsTest {
 
     @ParameterizedTest
     @CsvSource({"constant, 0.05", "constant, 3", "burst:4, 0.5", "burst:100, 1000"})
-    void shouldOfferItsRateHoweverFewMessagesThereAre(final String arrivals, final double rate) {
+    void shouldMatchRateForFewMessages(final String arrivals, final double rate) {
         final Arrivals offered = Arrivals.parse(arrivals, rate, 0);
-        final Schedule schedule = offered.newSchedule();
-        // A loop ends with the first message after its time is up, which is the first one of a burst.
+        final SendSchedule schedule = offered.newSchedule();
+        // An iteration ends with the first message after its time has elapsed, which is the first of a burst.
         for (long messages = 1; messages <= 10L * offered.burst() + 1; messages++) {
             final double seconds = schedule.nextOffsetNs() / 1e9;
             if (messages % offered.burst() == 1 % offered.burst()) {
@@ -67,21 +66,21 @@ class ArrivalsTest {
 
     @ParameterizedTest
     @CsvSource({"constant, 0.05, 20", "burst:10, 0.5, 20", "poisson, 0.5, 40"})
-    void shouldKnowHowLongNothingMayFallDue(final String arrivals, final double rate, final long seconds) {
+    void shouldBoundSendInterval(final String arrivals, final double rate, final long seconds) {
         final Arrivals offered = Arrivals.parse(arrivals, rate, 7);
-        final Schedule schedule = offered.newSchedule();
-        assertThat(offered.longestIntervalNs()).isCloseTo(seconds * 1_000_000_000, Percentage.withPercentage(0.1));
+        final SendSchedule schedule = offered.newSchedule();
+        assertThat(offered.maxIntervalNs()).isCloseTo(seconds * 1_000_000_000, Percentage.withPercentage(0.1));
         long previous = 0;
         for (int n = 0; n < 100_000; n++) {
             final long offset = schedule.nextOffsetNs();
-            assertThat(offset - previous).isLessThanOrEqualTo(offered.longestIntervalNs() + 1);
+            assertThat(offset - previous).isLessThanOrEqualTo(offered.maxIntervalNs() + 1);
             previous = offset;
         }
     }
 
     @Test
     void shouldDrawExponentialIntervals() {
-        final Schedule schedule = Arrivals.parse("poisson", 1_000, 9).newSchedule();
+        final SendSchedule schedule = Arrivals.parse("poisson", 1_000, 9).newSchedule();
         final int count = 200_000;
         double squares = 0;
         long longerThanTwice = 0;
@@ -100,9 +99,9 @@ class ArrivalsTest {
     }
 
     @Test
-    void shouldDrawTheSameFromTheSameSeedAndOthersInAnotherPhase() {
-        final Schedule one = Arrivals.parse("poisson", 1_000, 9).newSchedule();
-        final Schedule two = Arrivals.parse("poisson", 1_000, 9).newSchedule();
+    void shouldBeReproduciblePerSeedAndPhase() {
+        final SendSchedule one = Arrivals.parse("poisson", 1_000, 9).newSchedule();
+        final SendSchedule two = Arrivals.parse("poisson", 1_000, 9).newSchedule();
         one.restart(3);
         two.restart(3);
         final long first = one.nextOffsetNs();
@@ -113,10 +112,10 @@ class ArrivalsTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, 1e-4, Double.NaN, Double.POSITIVE_INFINITY, 1.1e9})
-    void shouldRefuseARateThatNoClockCanKeep(final double rate) {
+    void shouldRejectOutOfRangeRate(final double rate) {
         assertThatThrownBy(() -> Arrivals.parse("constant", rate, 0))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("must be from one message in 1000 s");
+                .hasMessageContaining("must be from 0.001 to");
     }
 
     @ParameterizedTest
@@ -130,14 +129,14 @@ class ArrivalsTest {
 
     @ParameterizedTest
     @CsvSource({"10000, 10000", "10k, 10000", "1.5M, 1500000", "250, 250"})
-    void shouldReadRates(final String text, final double rate) {
+    void shouldParseRates(final String text, final double rate) {
         assertThat(Arrivals.parseRate(text)).isEqualTo(rate);
     }
 
     @Test
-    void shouldRefuseWhatIsNoRate() {
+    void shouldRejectMalformedRate() {
         assertThatThrownBy(() -> Arrivals.parseRate("fast"))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("rate=fast is no number of messages a second");
+                .hasMessageContaining("rate=fast is not a rate in messages per second");
     }
 }

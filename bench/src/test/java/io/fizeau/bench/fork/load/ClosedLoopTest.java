@@ -3,20 +3,19 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.fork.load.PhaseReport.PhaseCounts;
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
-import io.fizeau.bench.protocol.LoadSettings.Check;
-import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
-import io.fizeau.core.message.ControlFrame;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -36,14 +35,14 @@ class ClosedLoopTest {
 
     @Test
     void shouldCountRoundTripsFromZeroInEachPhase() {
-        try (LoadRig rig = LoadRig.withResponder(Fault.NONE);
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
                 ClosedLoop loop = rig.closedLoop()) {
             for (int phase = 0; phase < 3; phase++) {
-                loop.begin(Check.SEQUENCE);
+                loop.begin(MessageCheck.SEQUENCE);
                 for (int i = 0; i < ROUND_TRIPS; i++) {
                     assertThat(loop.roundTrip()).isEqualTo(i);
                 }
-                final PhaseCounts counts = loop.end();
+                final PhaseCounts counts = loop.endPhase();
                 assertThat(counts.sent()).isEqualTo(ROUND_TRIPS);
                 assertThat(counts.outOfOrder()).isZero();
                 assertThat(counts.lost()).isZero();
@@ -52,52 +51,54 @@ class ClosedLoopTest {
     }
 
     @Test
-    void shouldFindEveryByteIntactWhereNothingIsWrong() {
-        try (LoadRig rig = LoadRig.withResponder(Fault.NONE);
+    void shouldPassVerificationWithoutFaults() {
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
                 ClosedLoop loop = rig.closedLoop()) {
             loop.verify(ROUND_TRIPS);
         }
     }
 
     @Test
-    void shouldFailWhenABytewiseCheckFindsAnotherByte() {
-        try (LoadRig rig = LoadRig.withResponder(Fault.CORRUPT);
+    void shouldFailVerificationOnCorruption() {
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.CORRUPT);
                 ClosedLoop loop = rig.closedLoop()) {
             assertThatThrownBy(() -> loop.verify(ROUND_TRIPS))
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("wrong messages")
+                    .hasMessageContaining("corrupts messages")
                     .hasMessageContaining("256 bytes");
         }
     }
 
     @Test
-    void shouldFailWhenNoAnswerComes() {
-        try (LoadRig rig = LoadRig.withResponder(Fault.DROP).impatient();
+    void shouldTimeOutWithoutResponse() {
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.DROP).withShortTimeout();
                 ClosedLoop loop = rig.closedLoop()) {
-            loop.begin(Check.SEQUENCE);
+            loop.begin(MessageCheck.SEQUENCE);
             assertThatThrownBy(() -> {
                         for (int i = 0; i < ROUND_TRIPS; i++) {
                             loop.roundTrip();
                         }
                     })
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("no answer within 2000 ms");
+                    .hasMessageContaining("no response within 2000 ms");
         }
     }
 
-    /** Where each poll waits for its answer, the look before may have been long ago, in another phase, and at the same message. */
+    /**
+     * With blocking polls, the previous progress check may be old and have seen the same sequence in an earlier phase.
+     */
     @Test
-    void shouldNotTakeTheSameMessageOfAnotherPhaseForAStandstill() {
+    void shouldNotTimeOutOnSameSequenceInLaterPhase() {
         final ConfiguredTransport transport = Transports.installed().resolve("tcp-blocking");
         final LoadSettings settings = new LoadSettings(
-                LoadRig.MESSAGE_BYTES, transport.guarantees(), Idle.YIELD, TimeUnit.SECONDS.toNanos(2));
+                LoadFixture.MESSAGE_BYTES, transport.guarantees(), IdleMode.YIELD, TimeUnit.SECONDS.toNanos(2));
         try (Node server = transport.open(NodeContext.named("server", error -> {}));
                 Node client = transport.open(NodeContext.named("client", error -> {}))) {
             final Address address = server.listen(
                             transport.loopbackAddress(), new EchoHandler(true, ServiceTime.NONE, true))
                     .address();
-            try (ClosedLoop loop =
-                    new ClosedLoop(new ClientEnd(client, address, Driving.CALLER, settings, 1, PeerWatch.NONE))) {
+            try (ClosedLoop loop = new ClosedLoop(
+                    new ClientContext(client, address, ThreadingMode.CALLER, settings, 1, PeerMonitor.NONE))) {
                 for (int i = 0; i < ROUND_TRIPS; i++) {
                     loop.verify(1);
                 }
@@ -110,52 +111,53 @@ class ClosedLoopTest {
     }
 
     @Test
-    void shouldFailWhenTheServerDoesNotKnowThePhase() {
-        try (LoadRig rig =
-                        new LoadRig(Fault.NONE, (connection, buffer, offset, length) -> Delivery.CONSUMED).impatient();
+    void shouldFailWhenServerIgnoresPhaseStart() {
+        try (LoadFixture rig = new LoadFixture(Fault.NONE, (connection, buffer, offset, length) -> Delivery.CONSUMED)
+                        .withShortTimeout();
                 ClosedLoop loop = rig.closedLoop()) {
-            assertThatThrownBy(() -> loop.begin(Check.SEQUENCE))
+            assertThatThrownBy(() -> loop.begin(MessageCheck.SEQUENCE))
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("the server does not answer within 2000 ms");
+                    .hasMessageContaining("the server did not respond within 2000 ms");
         }
     }
 
     @Test
-    void shouldCountAndNotTakeAnAnswerThatCameTwice() {
-        try (LoadRig rig = LoadRig.withResponder(Fault.DUPLICATE);
+    void shouldCountAndDiscardDuplicateResponse() {
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.DUPLICATE);
                 ClosedLoop loop = rig.closedLoop()) {
-            loop.begin(Check.SEQUENCE);
+            loop.begin(MessageCheck.SEQUENCE);
             for (int i = 0; i < ROUND_TRIPS; i++) {
                 assertThat(loop.roundTrip()).isEqualTo(i);
             }
-            assertThat(loop.end().outOfOrder()).isPositive();
+            assertThat(loop.endPhase().outOfOrder()).isPositive();
         }
     }
 
     @Test
-    void shouldNotTakeAnEarlierAnswerForTheOneInFlight() {
-        final StaleFirst stale = new StaleFirst();
-        try (LoadRig rig = new LoadRig(Fault.NONE, stale);
+    void shouldNotAcceptStaleResponse() {
+        final StaleResponseHandler stale = new StaleResponseHandler();
+        try (LoadFixture rig = new LoadFixture(Fault.NONE, stale);
                 ClosedLoop loop = rig.closedLoop()) {
-            loop.begin(Check.SEQUENCE);
+            loop.begin(MessageCheck.SEQUENCE);
             for (int i = 0; i < ROUND_TRIPS; i++) {
                 loop.roundTrip();
-                // The right answer leaves after the stale one: had that been taken, this one would still be missing.
-                assertThat(stale.answered).isEqualTo(i);
+                // The correct response follows the stale one, so it would still be missing if the stale one had been
+                // accepted.
+                assertThat(stale.lastSequence).isEqualTo(i);
             }
-            assertThat(loop.end().outOfOrder()).isEqualTo(ROUND_TRIPS);
+            assertThat(loop.endPhase().outOfOrder()).isEqualTo(ROUND_TRIPS);
         }
     }
 
-    /** Sends, before each answer, one with the sequence of the message before. */
-    private static final class StaleFirst implements ConnectionHandler {
-        private final EchoHandler responder = new EchoHandler(true, ServiceTime.NONE, true);
-        private final UnsafeBuffer copy = new UnsafeBuffer(new byte[LoadRig.MESSAGE_BYTES]);
-        private volatile long answered;
+    /** Precedes each response with a stale one that has the previous sequence. */
+    private static final class StaleResponseHandler implements ConnectionHandler {
+        private final EchoHandler echoHandler = new EchoHandler(true, ServiceTime.NONE, true);
+        private final UnsafeBuffer copy = new UnsafeBuffer(new byte[LoadFixture.MESSAGE_BYTES]);
+        private volatile long lastSequence;
 
         @Override
         public void onOpen(final Connection connection) {
-            responder.onOpen(connection);
+            echoHandler.onOpen(connection);
         }
 
         @Override
@@ -167,9 +169,9 @@ class ClosedLoopTest {
                 BenchmarkFrame.writeHeader(
                         copy, 0, BenchmarkFrame.run(copy, 0), BenchmarkFrame.phase(copy, 0), sequence - 1, 0, length);
                 connection.send(copy, 0, length);
-                answered = sequence;
+                lastSequence = sequence;
             }
-            return responder.onMessage(connection, buffer, offset, length);
+            return echoHandler.onMessage(connection, buffer, offset, length);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.fizeau.bench.fork.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.fork.load.PacedSender.Outlet;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,80 +13,79 @@ import org.agrona.concurrent.NanoClock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Stalls that hold up all connections at once: each is one episode, whoever sees it. */
+/** Tests that a stall of all connections counts as one episode across all trackers. */
 class EpisodesTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final double RATE = 1_000;
-    /** Of 300 ms each, of which the first 100 ms are the stall. */
+    /** Each period begins with a stall. */
     private static final int PERIOD_MS = 300;
 
     private static final long STALL_MS = 100;
 
     @ParameterizedTest
     @CsvSource({"1, 1", "1, 4", "4, 4", "1, 64"})
-    void shouldCountAStallOnceHoweverManyLedgersAndConnectionsSeeIt(final int ledgers, final int connections) {
-        final PhaseReport report = run(ledgers, connections, 9, 0);
-        assertThat(report.response().episodesBeyond(50 * MS)).isEqualTo(9);
+    void shouldCountStallOnceAcrossTrackersAndConnections(final int trackers, final int connections) {
+        final PhaseReport report = run(trackers, connections, 9, 0);
+        assertThat(report.response().episodesAbove(50 * MS)).isEqualTo(9);
         assertThat(report.response().isSupported(90))
                 .as("300 messages beyond it, and nine events")
                 .isFalse();
-        assertThat(run(ledgers, connections, 10, 0).response().isSupported(90)).isTrue();
+        assertThat(run(trackers, connections, 10, 0).response().isSupported(90)).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "4, 4", "1, 4"})
-    void shouldCountMessagesThatWereLostTogetherOnce(final int ledgers, final int connections) {
-        final PhaseReport report = run(ledgers, connections, 0, 9);
+    void shouldCountLossBurstOnce(final int trackers, final int connections) {
+        final PhaseReport report = run(trackers, connections, 0, 9);
         assertThat(report.counts().lost()).isEqualTo(9 * STALL_MS);
-        assertThat(report.response().episodesBeyond(500 * MS)).isEqualTo(9);
+        assertThat(report.response().episodesAbove(500 * MS)).isEqualTo(9);
         assertThat(report.response().isSupported(90)).isFalse();
     }
 
-    /** Periods with a stall, in each of which one connection after the other is read empty afterwards, and periods with losses. */
-    private static PhaseReport run(final int ledgerCount, final int connections, final int stalls, final int losses) {
-        final Collector collector = new Collector();
+    /**
+     * Simulates periods with a stall, after which the connections are drained one by one, and then periods with a loss
+     * burst.
+     */
+    private static PhaseReport run(final int trackerCount, final int connections, final int stalls, final int losses) {
+        final VirtualTimeSink sink = new VirtualTimeSink();
         final PacedSender sender = new PacedSender(
-                Arrivals.parse("constant", RATE, 1).newSchedule(),
-                RATE,
-                TimeUnit.SECONDS.toNanos(1),
-                collector,
-                collector);
-        final List<ResponseTracker> ledgers = IntStream.range(0, ledgerCount)
-                .mapToObj(i -> new ResponseTracker(sender, ledgerCount, connections))
+                Arrivals.parse("constant", RATE, 1).newSchedule(), RATE, TimeUnit.SECONDS.toNanos(1), sink, sink);
+        final List<ResponseTracker> trackers = IntStream.range(0, trackerCount)
+                .mapToObj(i -> new ResponseTracker(sender, trackerCount, connections))
                 .toList();
         sender.begin(1);
-        ledgers.forEach(ResponseTracker::open);
+        trackers.forEach(ResponseTracker::open);
         final int messages = PERIOD_MS * (stalls + losses);
         for (int first = 0; first < messages; first += PERIOD_MS) {
             final boolean isLossy = first >= PERIOD_MS * stalls;
             for (int i = 0; i < PERIOD_MS; i++) {
                 sender.sendNext();
             }
-            final long stallEndsNs = collector.dueNs(first) + STALL_MS * MS;
+            final long stallEndsNs = sink.intendedNs(first) + STALL_MS * MS;
             LongStream.range(first, first + (isLossy ? 0 : STALL_MS))
                     .boxed()
                     .sorted(Comparator.comparingLong(sequence -> sequence % connections))
-                    .forEach(sequence -> answer(ledgers, collector, sequence, stallEndsNs + sequence % connections));
+                    .forEach(sequence -> respond(trackers, sink, sequence, stallEndsNs + sequence % connections));
             for (long sequence = first + STALL_MS; sequence < first + PERIOD_MS; sequence++) {
-                answer(ledgers, collector, sequence, collector.dueNs(sequence) + 10_000 + sequence % 7);
+                respond(trackers, sink, sequence, sink.intendedNs(sequence) + 10_000 + sequence % 7);
             }
         }
-        ledgers.forEach(ResponseTracker::close);
-        return PhaseReport.of(sender, 0, ledgers, 0, 0, collector.nanoTime());
+        trackers.forEach(ResponseTracker::close);
+        return PhaseReport.of(sender, 0, trackers, 0, 0, sink.nanoTime());
     }
 
-    private static void answer(
-            final List<ResponseTracker> ledgers, final Collector collector, final long sequence, final long nowNs) {
-        ledgers.get((int) (sequence % ledgers.size())).onAnswer(sequence, collector.dueNs(sequence), nowNs);
+    private static void respond(
+            final List<ResponseTracker> trackers, final VirtualTimeSink sink, final long sequence, final long nowNs) {
+        trackers.get((int) (sequence % trackers.size())).onResponse(sequence, sink.intendedNs(sequence), nowNs);
     }
 
-    /** Takes each message at once, in a time that passes only when the sender idles. */
-    private static final class Collector implements Outlet, NanoClock {
-        private final List<Long> dueNs = new ArrayList<>();
+    /** Accepts every message immediately. Its virtual clock advances only when the sender idles. */
+    private static final class VirtualTimeSink implements PacedSink, NanoClock {
+        private final List<Long> intendedNs = new ArrayList<>();
         private long nowNs;
 
-        long dueNs(final long sequence) {
-            return dueNs.get((int) sequence);
+        long intendedNs(final long sequence) {
+            return intendedNs.get((int) sequence);
         }
 
         @Override
@@ -96,13 +94,13 @@ class EpisodesTest {
         }
 
         @Override
-        public SendStatus offer(final long sequence, final long newDueNs) {
-            dueNs.add(newDueNs);
+        public SendStatus offer(final long sequence, final long newIntendedNs) {
+            intendedNs.add(newIntendedNs);
             return SendStatus.ACCEPTED;
         }
 
         @Override
-        public void onRefused(final SendStatus status) {}
+        public void onRejected(final SendStatus status) {}
 
         @Override
         public void poll() {}

@@ -3,21 +3,22 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
-import io.fizeau.bench.fork.load.many.EchoingConnections;
-import io.fizeau.bench.fork.load.many.FanOut;
+import io.fizeau.bench.fork.load.many.FanOutLoad;
+import io.fizeau.bench.fork.load.many.MultiConnectionEchoLoad;
 import io.fizeau.bench.protocol.LoadSettings;
-import io.fizeau.bench.protocol.LoadSettings.Check;
-import io.fizeau.bench.protocol.LoadSettings.PeerWatch;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.server.ServerSettings;
 import io.fizeau.bench.server.ServerThread;
-import io.fizeau.bench.suite.balance.BalancedLoop;
+import io.fizeau.bench.suite.balance.LoadBalancingLoop;
+import io.fizeau.bench.suite.balance.LoadBalancingSettings;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.layer.CompressionLayer;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Captures what each load generator sends on a connection, and compresses it as one batch with every compression layer. */
 @Timeout(60)
 class IncompressiblePayloadTest {
-    private static final int LARGEST_BATCH_BYTES = 1 << 20;
+    private static final int MAX_BATCH_BYTES = 1 << 20;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     enum Generator {
@@ -64,19 +65,19 @@ class IncompressiblePayloadTest {
         final ConfiguredTransport transport = Transports.of(
                         Transports.installed().transports().values(), List.of(new CaptureLayer(messageBytes)))
                 .resolve("inproc+capture");
-        final int messages = generator == Generator.STREAM ? LARGEST_BATCH_BYTES / messageBytes : 64;
+        final int messages = generator == Generator.STREAM ? MAX_BATCH_BYTES / messageBytes : 64;
 
         try (ServerThread server = ServerThread.start(
                         transport,
                         transport.loopbackAddress(),
-                        new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), Idle.YIELD));
+                        new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), IdleMode.YIELD));
                 Node node = transport.open(NodeContext.named("client", error -> {}))) {
             final LoadSettings settings =
-                    new LoadSettings(messageBytes, transport.guarantees(), Idle.YIELD, TIMEOUT_NS);
+                    new LoadSettings(messageBytes, transport.guarantees(), IdleMode.YIELD, TIMEOUT_NS);
             send(
                     generator,
                     transport,
-                    new ClientEnd(node, server.address(), Driving.CALLER, settings, 1, PeerWatch.NONE),
+                    new ClientContext(node, server.address(), ThreadingMode.CALLER, settings, 1, PeerMonitor.NONE),
                     messages);
         }
 
@@ -90,12 +91,12 @@ class IncompressiblePayloadTest {
 
     private static void assertIncompressible(
             final CompressionLayer layer, final ConfiguredTransport transport, final byte[] bytes) {
-        final int length = Math.min(bytes.length, LARGEST_BATCH_BYTES);
+        final int length = Math.min(bytes.length, MAX_BATCH_BYTES);
         final Settings settings = Settings.of(layer.name(), layer.options(), Map.of());
         try (Transform transform = layer.source(
-                        settings, transport.guarantees().withMaxMessageBytes(2 * LARGEST_BATCH_BYTES))
+                        settings, transport.guarantees().withMaxMessageBytes(2 * MAX_BATCH_BYTES))
                 .newTransform(true)) {
-            final UnsafeBuffer target = new UnsafeBuffer(new byte[length + layer.worstGrowthBytes(settings, length)]);
+            final UnsafeBuffer target = new UnsafeBuffer(new byte[length + layer.maxOverheadBytes(settings, length)]);
             assertThat(transform.encode(new UnsafeBuffer(bytes), 0, length, target))
                     .as(layer.name())
                     .isGreaterThanOrEqualTo(length);
@@ -103,55 +104,58 @@ class IncompressiblePayloadTest {
     }
 
     private static void send(
-            final Generator generator, final ConfiguredTransport transport, final ClientEnd end, final int messages) {
+            final Generator generator,
+            final ConfiguredTransport transport,
+            final ClientContext context,
+            final int messages) {
         switch (generator) {
             case CLOSED -> {
-                try (ClosedLoop loop = new ClosedLoop(end)) {
-                    loop.begin(Check.SEQUENCE);
+                try (ClosedLoop loop = new ClosedLoop(context)) {
+                    loop.begin(MessageCheck.SEQUENCE);
                     repeat(messages, loop::recordedRoundTrip);
                 }
             }
             case OPEN -> {
                 final OpenLoopSettings open = new OpenLoopSettings(
-                        Arrivals.parse("constant", 10_000, 1), TIMEOUT_NS, 1, OpenLoopSettings.Delivery.SENDER);
-                try (OpenLoop loop = new OpenLoop(end, open, Thread::new)) {
-                    loop.begin(Check.SEQUENCE);
+                        Arrivals.parse("constant", 10_000, 1), TIMEOUT_NS, 1, ResponseThread.SENDER);
+                try (OpenLoop loop = new OpenLoop(context, open, Thread::new)) {
+                    loop.begin(MessageCheck.SEQUENCE);
                     repeat(messages, loop::sendNext);
                 }
             }
             case STREAM -> {
-                try (CreditedStream stream = new CreditedStream(end)) {
-                    stream.begin(Check.SEQUENCE);
+                try (CreditBasedStream stream = new CreditBasedStream(context)) {
+                    stream.begin(MessageCheck.SEQUENCE);
                     stream.advance(messages);
                 }
             }
             case ECHOING -> {
-                try (EchoingConnections echoing = new EchoingConnections(List.of(end), Thread::new)) {
+                try (MultiConnectionEchoLoad echoing = new MultiConnectionEchoLoad(List.of(context), Thread::new)) {
                     echoing.growTo(2);
-                    echoing.begin(Check.SEQUENCE);
+                    echoing.begin(MessageCheck.SEQUENCE);
                     echoing.start();
                     echoing.advance(2L * messages);
                 }
             }
             case FAN_OUT -> {
-                try (FanOut fanOut = new FanOut(end, 2)) {
-                    fanOut.begin(Check.SEQUENCE);
+                try (FanOutLoad fanOut = new FanOutLoad(context, 2)) {
+                    fanOut.begin(MessageCheck.SEQUENCE);
                     repeat(messages, fanOut::publish);
                 }
             }
             case BALANCING -> {
-                final BalancedLoop.Settings settings = new BalancedLoop.Settings(
+                final LoadBalancingSettings settings = new LoadBalancingSettings(
                         "random",
                         List.of(1.0),
                         1,
                         0,
                         ServiceTime.parse("constant:100us"),
                         0.5,
-                        end.settings().messageBytes(),
+                        context.settings().messageBytes(),
                         1);
-                try (BalancedLoop loop = new BalancedLoop(transport, settings, Thread::new, error -> {})) {
+                try (LoadBalancingLoop loop = new LoadBalancingLoop(transport, settings, Thread::new, error -> {})) {
                     loop.begin();
-                    repeat(messages, loop::next);
+                    repeat(messages, loop::sendNext);
                     loop.finish();
                 }
             }

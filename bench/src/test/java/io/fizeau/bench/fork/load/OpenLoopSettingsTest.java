@@ -2,7 +2,7 @@ package io.fizeau.bench.fork.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.core.settings.Idle;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.util.concurrent.TimeUnit;
@@ -10,28 +10,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenLoopSettingsTest {
-    private static final Guarantees TOGETHER = Guarantees.of(1 << 16, Guarantee.CONCURRENT_SEND);
-    private static final Guarantees EACH_BY_ITSELF = TOGETHER.with(Guarantee.POLLED_PER_CONNECTION);
+    private static final Guarantees POLLED_PER_NODE = Guarantees.of(1 << 16, Guarantee.CONCURRENT_SEND);
+    private static final Guarantees POLLED_PER_CONNECTION = POLLED_PER_NODE.with(Guarantee.POLLED_PER_CONNECTION);
 
     @ParameterizedTest
     @CsvSource({"SENDER, 0, 0", "TRANSPORT, 0, 0", "RECEIVER, 1, 5"})
-    void shouldHaveAsManyReceivingThreadsAsHaveToPoll(
-            final OpenLoopSettings.Delivery delivery, final int together, final int eachByItself) {
-        assertThat(settings(delivery).receivers(TOGETHER)).isEqualTo(together);
-        assertThat(settings(delivery).receivers(EACH_BY_ITSELF)).isEqualTo(eachByItself);
+    void shouldUseOneReceiverThreadPerNodeOrConnection(
+            final ResponseThread delivery, final int perNode, final int perConnection) {
+        assertThat(settings(delivery).receiverThreadCount(POLLED_PER_NODE)).isEqualTo(perNode);
+        assertThat(settings(delivery).receiverThreadCount(POLLED_PER_CONNECTION))
+                .isEqualTo(perConnection);
     }
 
     @ParameterizedTest
     @CsvSource({"SENDER, 2, 2", "TRANSPORT, 3, 3", "RECEIVER, 3, 7"})
-    void shouldSpinOnlyWhereEachSpinningThreadHasAProcessor(
-            final OpenLoopSettings.Delivery delivery, final int together, final int eachByItself) {
-        assertThat(settings(delivery).idle(together, TOGETHER)).isEqualTo(Idle.SPIN);
-        assertThat(settings(delivery).idle(together - 1, TOGETHER)).isEqualTo(Idle.YIELD);
-        assertThat(settings(delivery).idle(eachByItself, EACH_BY_ITSELF)).isEqualTo(Idle.SPIN);
-        assertThat(settings(delivery).idle(eachByItself - 1, EACH_BY_ITSELF)).isEqualTo(Idle.YIELD);
+    void shouldSpinOnlyIfEachThreadHasACpu(final ResponseThread delivery, final int perNode, final int perConnection) {
+        assertThat(settings(delivery).idleMode(perNode, POLLED_PER_NODE)).isEqualTo(IdleMode.SPIN);
+        assertThat(settings(delivery).idleMode(perNode - 1, POLLED_PER_NODE)).isEqualTo(IdleMode.YIELD);
+        assertThat(settings(delivery).idleMode(perConnection, POLLED_PER_CONNECTION))
+                .isEqualTo(IdleMode.SPIN);
+        assertThat(settings(delivery).idleMode(perConnection - 1, POLLED_PER_CONNECTION))
+                .isEqualTo(IdleMode.YIELD);
     }
 
-    private static OpenLoopSettings settings(final OpenLoopSettings.Delivery delivery) {
+    private static OpenLoopSettings settings(final ResponseThread delivery) {
         return new OpenLoopSettings(Arrivals.parse("constant", 1_000, 1), TimeUnit.SECONDS.toNanos(1), 5, delivery);
     }
 }

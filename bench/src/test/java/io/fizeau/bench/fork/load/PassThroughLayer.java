@@ -1,6 +1,6 @@
 package io.fizeau.bench.fork.load;
 
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -33,7 +33,7 @@ public abstract class PassThroughLayer implements TransformLayer {
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return 0;
     }
 
@@ -57,10 +57,10 @@ public abstract class PassThroughLayer implements TransformLayer {
             }
 
             @Override
-            public Decoded decode(
+            public DecodeResult decode(
                     final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
                 message.wrap(encoded, offset, length);
-                return Decoded.MESSAGE;
+                return DecodeResult.MESSAGE;
             }
         };
     }

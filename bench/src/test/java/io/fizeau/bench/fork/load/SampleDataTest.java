@@ -12,22 +12,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SampleDataTest {
     private static final int BYTES = 8_192;
 
-    /** Of prose in English, Deflate makes about 2.4 to 1. */
+    /** Deflate compresses English prose by about 2.4 to 1. */
     @ParameterizedTest
     @CsvSource({"text, 2.4, 0.3", "ticks, 2.8, 0.3", "1, 1, 0.01", "2, 2, 0.1", "10, 10, 2"})
-    void shouldShrinkAsSuchDataDoes(final String kind, final double ratio, final double tolerance) {
+    void shouldHaveRealisticCompressionRatio(final String kind, final double ratio, final double tolerance) {
         assertThat(ratio(SampleData.of(kind, BYTES, 7))).isCloseTo(ratio, within(tolerance));
     }
 
     @Test
-    void shouldFollowFromTheSeed() {
+    void shouldBeDeterministicForSeed() {
         assertThat(SampleData.of("text", BYTES, 1))
                 .isEqualTo(SampleData.of("text", BYTES, 1))
                 .isNotEqualTo(SampleData.of("text", BYTES, 2));
     }
 
     @Test
-    void shouldNameTheKinds() {
+    void shouldListValidKindsInError() {
         assertThatThrownBy(() -> SampleData.of("music", BYTES, 1)).hasMessageContaining("text, ticks");
         assertThatThrownBy(() -> SampleData.of("0.5", BYTES, 1)).hasMessageContaining("from 1 to 100");
     }

@@ -1,6 +1,5 @@
 package io.fizeau.bench.fork.load;
 
-import io.fizeau.bench.fork.load.PacedSender.Outlet;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,29 +9,33 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server behind a queue, and the clock that it lives by: time passes only when the sender idles, and only as far as the next
- * thing that happens. Serves in the order of arrival; may stall, be full, or cost the sender time.
+ * A simulated FIFO single-server queue with a virtual clock, which advances only to the next event. It can stall, apply
+ * back pressure, and charge a cost per send.
  */
-final class VirtualServer implements Outlet, NanoClock {
-    private record Served(long sequence, long dueNs, long doneNs) {}
+final class VirtualServer implements PacedSink, NanoClock {
+    private record Completion(long sequence, long intendedNs, long completionNs) {}
 
     private final LongUnaryOperator serviceNs;
-    private final ArrayDeque<Served> queue = new ArrayDeque<>();
-    private final List<Long> doneNs = new ArrayList<>();
+    private final ArrayDeque<Completion> queue = new ArrayDeque<>();
+    private final List<Long> completionNs = new ArrayList<>();
     private LongUnaryOperator startNs = LongUnaryOperator.identity();
     private int capacity = Integer.MAX_VALUE;
     private long sendCostNs;
     private long generatorPauseNs;
     private long nowNs;
     private long freeNs;
-    private @Nullable ResponseTracker ledger;
+    private @Nullable ResponseTracker tracker;
 
-    /** A server with a service time for each sequence. */
+    /**
+     * Creates a server.
+     *
+     * @param serviceNs maps a sequence number to its service time.
+     */
     VirtualServer(final LongUnaryOperator serviceNs) {
         this.serviceNs = serviceNs;
     }
 
-    /** Service begins not before the time that the function gives for the time at which it could. */
+    /** Sets the function that maps the earliest possible service start to the actual one. */
     VirtualServer startingAt(final LongUnaryOperator start) {
         startNs = start;
         return this;
@@ -48,18 +51,18 @@ final class VirtualServer implements Outlet, NanoClock {
         return this;
     }
 
-    void answersTo(final ResponseTracker answers) {
-        ledger = answers;
+    void deliverTo(final ResponseTracker responseTracker) {
+        tracker = responseTracker;
     }
 
-    /** Lets the sending thread be away for a while: what a slow generator does. */
+    /** Simulates a pause of the sending thread. */
     void pauseGenerator(final long ns) {
         generatorPauseNs += ns;
     }
 
-    /** When each message was done, in the order of service. */
-    List<Long> doneNs() {
-        return doneNs;
+    /** Returns the completion times in service order. */
+    List<Long> completionNs() {
+        return completionNs;
     }
 
     @Override
@@ -70,41 +73,41 @@ final class VirtualServer implements Outlet, NanoClock {
     }
 
     @Override
-    public SendStatus offer(final long sequence, final long dueNs) {
+    public SendStatus offer(final long sequence, final long intendedNs) {
         if (queue.size() >= capacity) {
             return SendStatus.BACK_PRESSURED;
         }
         nowNs += sendCostNs;
-        final long beganNs = startNs.applyAsLong(Math.max(nowNs, freeNs));
-        freeNs = beganNs + serviceNs.applyAsLong(sequence);
-        queue.add(new Served(sequence, dueNs, freeNs));
+        final long serviceStartNs = startNs.applyAsLong(Math.max(nowNs, freeNs));
+        freeNs = serviceStartNs + serviceNs.applyAsLong(sequence);
+        queue.add(new Completion(sequence, intendedNs, freeNs));
         return SendStatus.ACCEPTED;
     }
 
     @Override
-    public void onRefused(final SendStatus status) {
-        final Served first = queue.peek();
+    public void onRejected(final SendStatus status) {
+        final Completion first = queue.peek();
         if (first != null) {
-            nowNs = Math.max(nowNs, first.doneNs());
+            nowNs = Math.max(nowNs, first.completionNs());
         }
         poll();
     }
 
     @Override
     public void poll() {
-        while (!queue.isEmpty() && queue.peek().doneNs() <= nowNs) {
-            final Served served = queue.remove();
-            doneNs.add(served.doneNs());
-            if (ledger != null) {
-                ledger.onAnswer(served.sequence(), served.dueNs(), nowNs);
+        while (!queue.isEmpty() && queue.peek().completionNs() <= nowNs) {
+            final Completion completion = queue.remove();
+            completionNs.add(completion.completionNs());
+            if (tracker != null) {
+                tracker.onResponse(completion.sequence(), completion.intendedNs(), nowNs);
             }
         }
     }
 
     @Override
     public void idle(final long untilNs) {
-        final Served first = queue.peek();
-        nowNs = Math.max(nowNs, first == null ? untilNs : Math.min(untilNs, first.doneNs()));
+        final Completion first = queue.peek();
+        nowNs = Math.max(nowNs, first == null ? untilNs : Math.min(untilNs, first.completionNs()));
         poll();
     }
 }

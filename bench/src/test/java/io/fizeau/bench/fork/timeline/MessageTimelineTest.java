@@ -2,210 +2,226 @@ package io.fizeau.bench.fork.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.runfolder.TracedRun.TracedConnection;
-import io.fizeau.bench.fork.timeline.MessageTimeline.Step;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
+import io.fizeau.bench.coordinator.runfolder.TracedConnection;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.trace.TraceHeader;
+import io.fizeau.transports.datagram.trace.TraceRole;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MessageTimelineTest {
-    /** One way takes 1 ms. Message 1 is lost, 2 to 4 show it, and it is sent again after 2.5 ms. */
-    private static Script sender() {
-        final Script sender = Script.client();
+    /** The one-way delay is 1 ms. Message 1 is lost, detected by the ACKs of 2 to 4, and retransmitted after 2.5 ms. */
+    private static TraceBuilder sender() {
+        final TraceBuilder sender = TraceBuilder.client();
         for (int i = 0; i < 6; i++) {
             sender.sent(i, i);
         }
-        sender.piece(20, Event.ACKNOWLEDGED, 0, 0);
+        sender.segment(20, DatagramTraceEvent.ACKNOWLEDGED, 0, 0);
         for (int i = 2; i < 5; i++) {
-            sender.piece(20 + i, Event.ACKNOWLEDGED, i, i);
+            sender.segment(20 + i, DatagramTraceEvent.ACKNOWLEDGED, i, i);
         }
-        sender.piece(26, Event.LOST, 1, 1).piece(26, Event.RESENT, 6, 1).piece(46, Event.ACKNOWLEDGED, 6, 1);
+        sender.segment(26, DatagramTraceEvent.LOST, 1, 1)
+                .segment(26, DatagramTraceEvent.RETRANSMITTED, 6, 1)
+                .segment(46, DatagramTraceEvent.ACKNOWLEDGED, 6, 1);
         return sender.sent(100, 7);
     }
 
-    private static Script receiver() {
-        final Script receiver = Script.server();
-        receiver.piece(10, Event.RECEIVED, 0, 0).delivered(10, 0);
+    private static TraceBuilder receiver() {
+        final TraceBuilder receiver = TraceBuilder.server();
+        receiver.segment(10, DatagramTraceEvent.RECEIVED, 0, 0).delivered(10, 0);
         for (int i = 2; i < 6; i++) {
-            receiver.piece(10 + i, Event.RECEIVED, i, i);
+            receiver.segment(10 + i, DatagramTraceEvent.RECEIVED, i, i);
         }
-        receiver.piece(36, Event.RECEIVED, 6, 1);
+        receiver.segment(36, DatagramTraceEvent.RECEIVED, 6, 1);
         for (int i = 1; i < 6; i++) {
             receiver.delivered(36, i);
         }
-        return receiver.piece(110, Event.RECEIVED, 7, 7);
+        return receiver.segment(110, DatagramTraceEvent.RECEIVED, 7, 7);
     }
 
-    private static TracedWay way() {
-        return TracedWay.of(sender().trace(), Optional.of(receiver().trace()));
+    private static TracedDirection direction() {
+        return TracedDirection.of(sender().trace(), Optional.of(receiver().trace()));
     }
 
-    private static List<String> texts(final MessageTimeline story) {
-        return story.steps().stream().map(Step::text).toList();
+    private static List<String> texts(final MessageTimeline timeline) {
+        return timeline.steps().stream().map(TimelineEvent::text).toList();
     }
 
     @Test
-    void shouldTellOfALossWhoShowedItAndWhenItWasSentAgain() {
-        final TracedWay way = way();
-        final MessageTimeline story = MessageTimeline.of(way, way.messages().get(1));
+    void shouldDescribeLossDetectionAndRetransmission() {
+        final TracedDirection direction = direction();
+        final MessageTimeline timeline =
+                MessageTimeline.of(direction, direction.messages().get(1));
 
-        assertThat(texts(story))
+        assertThat(texts(timeline))
                 .containsExactly(
-                        "accepted, to leave in one datagram",
-                        "sent datagram 1, 100 bytes, which was dropped on the way",
-                        "took datagram 1 for lost",
-                        "sent datagram 1 again",
+                        "accepted as one datagram",
+                        "sent datagram 1, 100 bytes (dropped in transit)",
+                        "declared datagram 1 lost",
+                        "retransmitted datagram 1",
                         "received datagram 1",
                         "delivered",
-                        "learned that datagram 1 has come");
-        assertThat(story.steps()).map(Step::ns).startsWith(0L, 0L, 2_500_000L).isSorted();
-        assertThat(story.ending())
-                .isEqualTo(
-                        "took 3.5 ms: one datagram was lost, 3 later ones showed it, it was sent again after 2.5 ms.");
+                        "received ACK for datagram 1");
+        assertThat(timeline.steps())
+                .map(TimelineEvent::ns)
+                .startsWith(0L, 0L, 2_500_000L)
+                .isSorted();
+        assertThat(timeline.summary())
+                .isEqualTo("took 3.5 ms: one datagram was lost, detected by 3 later ACKs, retransmitted after 2.5 ms.");
     }
 
     @Test
-    void shouldTellOfAMessageThatOnlyWaitedBehindALostOne() {
-        final TracedWay way = way();
-        final TracedWay.Message message = way.messages().get(3);
+    void shouldDescribeHeadOfLineBlocking() {
+        final TracedDirection direction = direction();
+        final TracedMessage message = direction.messages().get(3);
 
-        assertThat(way.isHit(message)).isFalse();
-        assertThat(MessageTimeline.of(way, message).ending())
-                .isEqualTo(
-                        "took 3.3 ms: nothing of it was lost or sent again; once there it waited 2.3 ms for what came"
-                                + " before it.");
+        assertThat(direction.isLossAffected(message)).isFalse();
+        assertThat(MessageTimeline.of(direction, message).summary())
+                .isEqualTo("took 3.3 ms: no loss or retransmission;" + " head-of-line blocked for 2.3 ms.");
     }
 
-    /** A copy of the message for each member: the one for member 1 was lost, and comes again after the commit. */
+    /** Each node gets a copy. The copy for node 1 is lost and retransmitted after the commit. */
     @Test
-    void shouldTellOfACommitWhatTookLongest() {
-        final Script leader = new Script(TraceHeader.Role.CLIENT, "boot", "raft" + TraceHeader.OF_GROUP);
-        final Script members = new Script(TraceHeader.Role.SERVER, "boot", "raft" + TraceHeader.OF_GROUP);
-        leader.accepted(0, 0, 0, TraceHeader.COPIES - 1).piece(1, Event.SENT, 1).piece(2, Event.SENT, 2);
-        members.piece(22, Event.RECEIVED, 2);
-        leader.piece(30, Event.ACKNOWLEDGED, 2);
-        members.delivered(31, 0);
-        leader.piece(40, Event.RESENT, 1);
-        members.piece(45, Event.RECEIVED, 1);
+    void shouldDescribeLongestStepOfCommit() {
+        final TraceBuilder leader = new TraceBuilder(TraceRole.CLIENT, "boot", "raft" + TraceHeader.CLUSTER_SUFFIX);
+        final TraceBuilder nodes = new TraceBuilder(TraceRole.SERVER, "boot", "raft" + TraceHeader.CLUSTER_SUFFIX);
+        leader.accepted(0, 0, 0, TraceHeader.MAX_REPLICAS - 1)
+                .segment(1, DatagramTraceEvent.SENT, 1)
+                .segment(2, DatagramTraceEvent.SENT, 2);
+        nodes.segment(22, DatagramTraceEvent.RECEIVED, 2);
+        leader.segment(30, DatagramTraceEvent.ACKNOWLEDGED, 2);
+        nodes.delivered(31, 0);
+        leader.segment(40, DatagramTraceEvent.RETRANSMITTED, 1);
+        nodes.segment(45, DatagramTraceEvent.RECEIVED, 1);
 
-        final TracedWay way = TracedWay.of(leader.trace(), Optional.of(members.trace()));
-        final MessageTimeline story = MessageTimeline.of(way, way.messages().get(0));
+        final TracedDirection direction = TracedDirection.of(leader.trace(), Optional.of(nodes.trace()));
+        final MessageTimeline timeline =
+                MessageTimeline.of(direction, direction.messages().get(0));
 
-        assertThat(texts(story))
-                .startsWith("accepted it from the client", "sent the copy for member 1, 100 bytes")
-                .contains("received the copy for member 2", "committed it, because a majority has it");
-        assertThat(story.steps()).map(Step::end).containsOnly("leader", "member");
-        assertThat(story.ending())
+        assertThat(texts(timeline))
+                .startsWith("accepted from the client", "sent the copy for node 1, 100 bytes")
+                .contains("received the copy for node 2", "committed by a quorum");
+        assertThat(timeline.steps()).map(TimelineEvent::side).containsOnly("leader", "node");
+        assertThat(timeline.summary())
                 .startsWith("took 3.1 ms: ")
-                .endsWith("; the longest step took 2.0 ms, until the member received the copy for member 2.");
+                .endsWith("; the longest step took 2.0 ms, until the node received the copy for node 2.");
     }
 
     @Test
-    void shouldListTheSlowestAndCountWhatWasDropped() {
-        final TracedWay way = way();
+    void shouldListSlowestMessagesAndCountDrops() {
+        final TracedDirection direction = direction();
 
-        assertThat(way.slowest(2)).map(TracedWay.Message::index).containsExactly(1L, 2L);
-        assertThat(way.messages().stream().filter(way::isHit))
-                .map(TracedWay.Message::index)
+        assertThat(direction.slowest(2)).map(TracedMessage::index).containsExactly(1L, 2L);
+        assertThat(direction.messages().stream().filter(direction::isLossAffected))
+                .map(TracedMessage::index)
                 .containsExactly(1L);
-        assertThat(way.droppedDatagrams()).isEqualTo(1);
+        assertThat(direction.droppedDatagrams()).isEqualTo(1);
     }
 
     @Test
     void shouldNotSubtractTimesOfTwoClocks() {
-        final Script far = new Script(TraceHeader.Role.SERVER, "another boot");
-        far.piece(5, Event.RECEIVED, 6, 1).delivered(8, 1);
-        final TracedWay way = TracedWay.of(sender().trace(), Optional.of(far.trace()));
-        final MessageTimeline story = MessageTimeline.of(way, way.messages().get(1));
+        final TraceBuilder remote = new TraceBuilder(TraceRole.SERVER, "another boot");
+        remote.segment(5, DatagramTraceEvent.RECEIVED, 6, 1).delivered(8, 1);
+        final TracedDirection direction = TracedDirection.of(sender().trace(), Optional.of(remote.trace()));
+        final MessageTimeline timeline =
+                MessageTimeline.of(direction, direction.messages().get(1));
 
-        assertThat(way.tookNs(way.messages().get(1))).isEmpty();
-        assertThat(story.ending()).contains("have not the same clock");
-        assertThat(story.steps().get(story.steps().size() - 2).ns())
+        assertThat(direction.latencyNs(direction.messages().get(1))).isEmpty();
+        assertThat(timeline.summary()).contains("no common clock");
+        assertThat(timeline.steps().get(timeline.steps().size() - 2).ns())
                 .as("counted from the receiver's own first step")
                 .isZero();
-        assertThat(new TracedConnection("000", Optional.of(sender().trace()), Optional.of(far.trace())).remarks())
-                .anyMatch(remark -> remark.contains("not comparable"));
+        assertThat(new TracedConnection("000", Optional.of(sender().trace()), Optional.of(remote.trace())).warnings())
+                .anyMatch(warning -> warning.contains("not comparable"));
     }
 
     @Test
-    void shouldTellOfRequestsAndOfWhatRedundancyRestored() {
-        final Script client =
-                Script.client().sent(0, 0).sent(1, 1).sent(2, 2).sent(3, 3).sent(200, 4);
-        client.piece(60, Event.RESENT, 2);
-        final Script server = Script.server()
-                .piece(10, Event.RECEIVED, 0)
+    void shouldDescribeNaksAndFecRecovery() {
+        final TraceBuilder client = TraceBuilder.client()
+                .sent(0, 0)
+                .sent(1, 1)
+                .sent(2, 2)
+                .sent(3, 3)
+                .sent(200, 4);
+        client.segment(60, DatagramTraceEvent.RETRANSMITTED, 2);
+        final TraceBuilder server = TraceBuilder.server()
+                .segment(10, DatagramTraceEvent.RECEIVED, 0)
                 .delivered(10, 0)
-                .piece(13, Event.RESTORED, 1)
+                .segment(13, DatagramTraceEvent.RECOVERED, 1)
                 .delivered(13, 1)
-                .piece(13, Event.RECEIVED, 3)
-                .length(50, Event.REQUESTED, 2, 1)
-                .piece(70, Event.RECEIVED, 2)
+                .segment(13, DatagramTraceEvent.RECEIVED, 3)
+                .length(50, DatagramTraceEvent.NAK_SENT, 2, 1)
+                .segment(70, DatagramTraceEvent.RECEIVED, 2)
                 .delivered(70, 2)
                 .delivered(70, 3)
-                .piece(210, Event.RECEIVED, 4);
-        final TracedWay way = TracedWay.of(client.trace(), Optional.of(server.trace()));
+                .segment(210, DatagramTraceEvent.RECEIVED, 4);
+        final TracedDirection direction = TracedDirection.of(client.trace(), Optional.of(server.trace()));
 
-        assertThat(MessageTimeline.of(way, way.messages().get(1)).ending())
-                .isEqualTo("took 1.2 ms: one datagram was lost, redundancy restored it.");
-        assertThat(MessageTimeline.of(way, way.messages().get(2)).ending())
-                .isEqualTo(
-                        "took 6.8 ms: one datagram was lost, the receiver asked for it, it was sent again after 5.8 ms.");
-        assertThat(texts(MessageTimeline.of(way, way.messages().get(2)))).contains("asked for datagram 1");
-        assertThat(way.messages().stream().filter(way::isHit))
-                .map(TracedWay.Message::index)
+        assertThat(MessageTimeline.of(direction, direction.messages().get(1)).summary())
+                .isEqualTo("took 1.2 ms: one datagram was lost, FEC recovered it.");
+        assertThat(MessageTimeline.of(direction, direction.messages().get(2)).summary())
+                .isEqualTo("took 6.8 ms: one datagram was lost, NAKed by the receiver, retransmitted after 5.8 ms.");
+        assertThat(texts(MessageTimeline.of(direction, direction.messages().get(2))))
+                .contains("sent NAK for datagram 1");
+        assertThat(direction.messages().stream().filter(direction::isLossAffected))
+                .map(TracedMessage::index)
                 .containsExactly(1L, 2L);
     }
 
     @Test
-    void shouldTellASpuriousRepetitionFromOneThatWasNeeded() {
-        final Script client = Script.client().sent(0, 0).sent(1, 1).sent(200, 2);
-        client.length(15, Event.TIMEOUT, 1, 1).piece(15, Event.LOST, 1).piece(15, Event.RESENT, 1);
-        final Script server = Script.server()
-                .piece(10, Event.RECEIVED, 0)
+    void shouldDetectSpuriousRetransmission() {
+        final TraceBuilder client = TraceBuilder.client().sent(0, 0).sent(1, 1).sent(200, 2);
+        client.length(15, DatagramTraceEvent.TIMEOUT, 1, 1)
+                .segment(15, DatagramTraceEvent.LOST, 1)
+                .segment(15, DatagramTraceEvent.RETRANSMITTED, 1);
+        final TraceBuilder server = TraceBuilder.server()
+                .segment(10, DatagramTraceEvent.RECEIVED, 0)
                 .delivered(10, 0)
-                .piece(19, Event.RECEIVED, 1)
+                .segment(19, DatagramTraceEvent.RECEIVED, 1)
                 .delivered(19, 1)
-                .piece(25, Event.DUPLICATE, 1)
-                .piece(210, Event.RECEIVED, 2);
-        final TracedWay way = TracedWay.of(client.trace(), Optional.of(server.trace()));
-        final MessageTimeline story = MessageTimeline.of(way, way.messages().get(1));
+                .segment(25, DatagramTraceEvent.DUPLICATE, 1)
+                .segment(210, DatagramTraceEvent.RECEIVED, 2);
+        final TracedDirection direction = TracedDirection.of(client.trace(), Optional.of(server.trace()));
+        final MessageTimeline timeline =
+                MessageTimeline.of(direction, direction.messages().get(1));
 
-        assertThat(way.droppedDatagrams()).isZero();
-        assertThat(story.ending())
-                .isEqualTo(
-                        "took 1.8 ms: nothing of it was lost, but a time-out passed before the sender learned that it"
-                                + " had come, and it was sent again for nothing, after 1.4 ms.");
-        assertThat(texts(story)).contains("received datagram 1 once more");
+        assertThat(direction.droppedDatagrams()).isZero();
+        assertThat(timeline.summary())
+                .isEqualTo("took 1.8 ms: no loss, but the RTO expired before the ACK arrived,"
+                        + " causing a spurious retransmission after 1.4 ms.");
+        assertThat(texts(timeline)).contains("received duplicate of datagram 1");
     }
 
     @Test
-    void shouldNotGuessWhichUnnumberedDatagramCame() {
-        final Script client = Script.client().sent(0, 0).sent(10, 1);
-        final Script server = Script.server();
-        server.length(20, Event.RECEIVED, -1_001, 100).delivered(20, 0);
-        final TracedWay way = TracedWay.of(client.trace(), Optional.of(server.trace()));
+    void shouldNotMatchUnnumberedDatagrams() {
+        final TraceBuilder client = TraceBuilder.client().sent(0, 0).sent(10, 1);
+        final TraceBuilder server = TraceBuilder.server();
+        server.length(20, DatagramTraceEvent.RECEIVED, -1_001, 100).delivered(20, 0);
+        final TracedDirection direction = TracedDirection.of(client.trace(), Optional.of(server.trace()));
 
-        assertThat(way.tookNs(way.messages().get(0))).isEmpty();
-        assertThat(way.droppedDatagrams()).isZero();
-        assertThat(new TracedConnection("", Optional.of(client.trace()), Optional.of(server.trace())).remarks())
-                .anyMatch(remark -> remark.contains("carry no numbers"));
+        assertThat(direction.latencyNs(direction.messages().get(0))).isEmpty();
+        assertThat(direction.droppedDatagrams()).isZero();
+        assertThat(new TracedConnection("", Optional.of(client.trace()), Optional.of(server.trace())).warnings())
+                .anyMatch(warning -> warning.contains("carry no numbers"));
     }
 
     @Test
     void shouldNameEachDatagramOfALongMessage() {
-        final Script client = Script.client().accepted(0, 0, 0, 2);
-        client.piece(0, Event.SENT, 0, 0).piece(1, Event.SENT, 1, 1).piece(2, Event.SENT, 2, 2);
-        final TracedWay way = TracedWay.of(client.trace(), Optional.empty());
-        final MessageTimeline story = MessageTimeline.of(way, way.messages().get(0));
+        final TraceBuilder client = TraceBuilder.client().accepted(0, 0, 0, 2);
+        client.segment(0, DatagramTraceEvent.SENT, 0, 0)
+                .segment(1, DatagramTraceEvent.SENT, 1, 1)
+                .segment(2, DatagramTraceEvent.SENT, 2, 2);
+        final TracedDirection direction = TracedDirection.of(client.trace(), Optional.empty());
+        final MessageTimeline timeline =
+                MessageTimeline.of(direction, direction.messages().get(0));
 
-        assertThat(texts(story))
+        assertThat(texts(timeline))
                 .containsExactly(
-                        "accepted, to leave in 3 datagrams",
+                        "accepted as 3 datagrams",
                         "sent datagram 1, 100 bytes",
                         "sent datagram 2, 100 bytes",
                         "sent datagram 3, 100 bytes");
-        assertThat(story.ending()).contains("the receiver has no trace");
+        assertThat(timeline.summary()).contains("the receiver has no trace");
     }
 }

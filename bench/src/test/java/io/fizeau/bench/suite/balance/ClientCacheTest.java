@@ -3,7 +3,6 @@ package io.fizeau.bench.suite.balance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.suite.balance.ClientCache.Shares;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,42 +12,42 @@ class ClientCacheTest {
     private static final int KEYS = 5_000;
     private static final int REQUESTS = 500_000;
 
-    /** The hit rate of the least recently used (Che's approximation), and of a cache that always has the most frequent keys. */
+    /** The bounds are the hit ratios of LRU (Che's approximation) and of a cache that holds the most popular keys. */
     @ParameterizedTest
     @CsvSource({"1.0, 0.651, 0.747", "0.8, 0.423, 0.560"})
-    void shouldHitMoreThanTheLeastRecentlyUsedWould(final double zipf, final double leastRecent, final double optimum) {
-        final Shares shares = requested(new ClientCache(KEYS, zipf, KEYS / 10, Duration.ZERO, Duration.ZERO, 3));
+    void shouldHaveHigherHitRatioThanLru(final double zipf, final double lruHitRatio, final double optimalHitRatio) {
+        final CacheRatios ratios = runRequests(new ClientCache(KEYS, zipf, KEYS / 10, Duration.ZERO, Duration.ZERO, 3));
 
-        assertThat(shares.hits()).isBetween(leastRecent, optimum + 0.005);
-        assertThat(shares.stale()).isZero();
+        assertThat(ratios.hitRatio()).isBetween(lruHitRatio, optimalHitRatio + 0.005);
+        assertThat(ratios.staleRatio()).isZero();
     }
 
     @Test
-    void shouldKnowWhichAnswersAreNoLongerTrue() {
-        final Duration change = Duration.ofNanos(REQUESTS / 2);
+    void shouldDetectStaleHits() {
+        final Duration updateInterval = Duration.ofNanos(REQUESTS / 2);
 
-        final Shares shares = requested(new ClientCache(KEYS, 1, KEYS, Duration.ZERO, change, 3));
+        final CacheRatios ratios = runRequests(new ClientCache(KEYS, 1, KEYS, Duration.ZERO, updateInterval, 3));
 
         // Each value changes once, or a little more often.
-        assertThat(shares.stale()).isBetween(0.3, 0.8);
+        assertThat(ratios.staleRatio()).isBetween(0.3, 0.8);
     }
 
     @Test
-    void shouldRefuseMoreThanThereIsMemoryFor() {
+    void shouldRejectCacheThatExceedsHeap() {
         assertThatThrownBy(() -> new ClientCache(
                         Integer.MAX_VALUE / 2, 1, Integer.MAX_VALUE / 2, Duration.ZERO, Duration.ZERO, 1))
                 .hasMessageContaining("choose a smaller one");
     }
 
-    /** One request in each nanosecond, answered at once. */
-    private static Shares requested(final ClientCache cache) {
+    /** Issues one request per simulated nanosecond, with immediate responses. */
+    private static CacheRatios runRequests(final ClientCache cache) {
         for (int now = 0; now < REQUESTS; now++) {
             final int key = cache.nextKey();
-            if (!cache.has(key, now)) {
-                cache.expect(now, key);
+            if (!cache.lookUp(key, now)) {
+                cache.onRequest(now, key);
                 cache.put(now, now);
             }
         }
-        return cache.take();
+        return cache.drainRatios();
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What each codec on the class path must do. */
+/** The contract of every codec on the class path. */
 @Timeout(60)
 class CodecTest {
     private static final int OFFSET = 36;
@@ -29,7 +29,7 @@ class CodecTest {
 
     @ParameterizedTest
     @MethodSource("codecs")
-    void shouldReadWhatItHasWritten(final String name) {
+    void shouldRoundTripOrders(final String name) {
         final Codec codec = Codec.named(name);
         for (int seed = 0; seed < 1_000; seed++) {
             final Order order = Order.of(seed);
@@ -40,41 +40,41 @@ class CodecTest {
         }
     }
 
-    /** A record, or a clean refusal: anything else would end a server. */
+    /** Decoding must return an order or throw a TransportException. Anything else would crash a server. */
     @ParameterizedTest
     @MethodSource("codecs")
-    void shouldSurviveWhatIsCutOffOrAltered(final String name) {
+    void shouldHandleTruncatedOrCorruptInput(final String name) {
         final Codec codec = Codec.named(name);
-        int refused = 0;
+        int rejected = 0;
         for (int seed = 0; seed < 3_000; seed++) {
             final int length = codec.encode(Order.of(seed), buffer, OFFSET);
             final long random = SplitMix64.mix(seed);
-            final int place = Math.floorMod(random, length);
-            int left = length;
+            final int index = Math.floorMod(random, length);
+            int remainingLength = length;
             if ((seed & 1) == 0) {
-                left = place;
+                remainingLength = index;
             } else {
-                buffer.putByte(OFFSET + place, (byte) (random >>> 40));
+                buffer.putByte(OFFSET + index, (byte) (random >>> 40));
                 buffer.putByte(OFFSET + Math.floorMod(random >>> 20, length), (byte) (random >>> 48));
             }
-            refused += isRefused(codec, left) ? 1 : 0;
+            rejected += isRejected(codec, remainingLength) ? 1 : 0;
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 
-    private boolean isRefused(final Codec codec, final int length) {
+    private boolean isRejected(final Codec codec, final int length) {
         try {
             codec.digest(buffer, OFFSET, length);
             assertThat(codec.decode(buffer, OFFSET, length)).isNotNull();
             return false;
         } catch (final TransportException e) {
-            assertThat(e).hasMessageStartingWith(codec.name() + ": this is no order");
+            assertThat(e).hasMessageStartingWith(codec.name() + ": malformed order");
             return true;
         }
     }
 
     @Test
-    void shouldReadALaterVersionWhereTheCodecCan() {
+    void shouldDecodeLaterVersionIfFormatSupportsIt() {
         final Order order = Order.of(1);
 
         final Codec json = Codec.named("json");
@@ -95,18 +95,19 @@ class CodecTest {
         final byte[] now = new byte[sbe.encode(order, buffer, 0)];
         buffer.getBytes(0, now);
         final int block = MessageHeaderEncoder.ENCODED_LENGTH + OrderEncoder.BLOCK_LENGTH;
-        buffer.putShort(0, (short) (OrderEncoder.BLOCK_LENGTH + 8)); // a field more
+        buffer.putShort(0, (short) (OrderEncoder.BLOCK_LENGTH + 8)); // one additional field
         buffer.putBytes(block + 8, Arrays.copyOfRange(now, block, now.length));
         assertThat(sbe.decode(buffer, 0, now.length + 8)).isEqualTo(order);
 
-        final Codec byHand = Codec.named("by-hand");
-        final int bytes = byHand.encode(order, buffer, 0);
+        final Codec manual = Codec.named("hand-written");
+        final int bytes = manual.encode(order, buffer, 0);
         buffer.putByte(0, (byte) 2);
-        assertThatThrownBy(() -> byHand.decode(buffer, 0, bytes)).hasMessageContaining("another version");
+        assertThatThrownBy(() -> manual.decode(buffer, 0, bytes)).hasMessageContaining("the version is unknown");
     }
 
     @Test
-    void shouldNameTheKnownOnes() {
-        assertThatThrownBy(() -> Codec.named("xml")).hasMessageContaining("by-hand, sbe, protobuf, json, kryo, java");
+    void shouldListCodecsForUnknownName() {
+        assertThatThrownBy(() -> Codec.named("xml"))
+                .hasMessageContaining("hand-written, sbe, protobuf, json, kryo, java");
     }
 }

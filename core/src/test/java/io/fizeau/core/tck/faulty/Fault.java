@@ -1,97 +1,97 @@
 package io.fizeau.core.tck.faulty;
 
-/** What a {@link MemoryTransport} does wrong, and which test of the kit is there to find it. */
+/** A fault to inject into a {@link MemoryTransport}, with the TCK test that must detect it. */
 public enum Fault {
-    /** Nothing: the transport that must pass. */
+    /** No fault. The transport must pass. */
     NONE(""),
-    /** Loses a message now and then. */
+    /** Drops a message periodically. */
     DROP("shouldKeepOrderAndContentOverTenThousandMessages"),
-    /** Delivers a message twice now and then. */
+    /** Duplicates a message periodically. */
     DUPLICATE("shouldKeepOrderAndContentOverTenThousandMessages"),
-    /** Lets a message overtake another now and then. */
+    /** Reorders two messages periodically. */
     REORDER("shouldKeepOrderAndContentOverTenThousandMessages"),
-    /** Alters a byte now and then. */
+    /** Corrupts a byte periodically. */
     CORRUPT("shouldKeepOrderAndContentOverTenThousandMessages"),
-    /** Cuts the last byte off a long message. */
-    TRUNCATE("shouldEchoEverySizeUpToTheLongest"),
-    /** Delivers two messages as one now and then. */
+    /** Truncates long messages by one byte. */
+    TRUNCATE("shouldEchoEverySizeUpToTheMax"),
+    /** Coalesces two messages periodically. */
     MERGE("shouldKeepOrderAndContentOverTenThousandMessages"),
-    /** Says that it took a message which is too long. */
+    /** Returns ACCEPTED for an oversized message. */
     ACCEPT_TOO_LONG("shouldRefuseAMessageOneByteTooLong"),
-    /** Delivers a message that nobody sent. */
-    INVENT("shouldDeliverNothingThatWasNotSent"),
-    /** Keeps a gathered message until the next one, whatever flush is asked for. */
-    FORGET_FLUSH("shouldDeliverGatheredMessagesOnceFlushed"),
-    /** Says that everything is flushed, and sends the last message with the next poll. */
+    /** Delivers a message that was never sent. */
+    SPURIOUS_MESSAGE("shouldDeliverNothingThatWasNotSent"),
+    /** Ignores flush, and holds a batched message until the next send. */
+    IGNORE_FLUSH("shouldDeliverBatchedMessagesOnceFlushed"),
+    /** Reports a complete flush, but sends the last message only in the next poll. */
     SEND_IN_POLLS_ONLY("shouldHaveSentEverythingOnceFlushed"),
-    /** Keeps what a callback sent until the next one, however idle it is. */
-    FORGET_CALLBACKS_SENDS("shouldPushOnWhatCallbacksGathered"),
+    /** Holds a message sent from a callback until the next send, even when idle. */
+    SKIP_CALLBACK_FLUSH("shouldFlushMessagesBatchedInCallbacks"),
     /** Delivers more than a poll's limit. */
     EXCEED_LIMIT("shouldDeliverWhenTheConnectionAloneIsPolled"),
-    /** Takes whatever is sent while the peer does not read. */
-    GROW_WITHOUT_BOUND("shouldHoldTheSenderBackWhileThePeerDoesNotRead"),
-    /** Throws where it should answer with back-pressure. */
-    THROW_WHEN_FULL("shouldHoldTheSenderBackWhileThePeerDoesNotRead"),
-    /** Drops a message that the handler answered with RETRY because its echo was back-pressured. */
+    /** Buffers without limit while the peer does not read. */
+    GROW_WITHOUT_BOUND("shouldApplyBackPressureWhilePeerDoesNotRead"),
+    /** Throws instead of returning BACK_PRESSURED. */
+    THROW_WHEN_FULL("shouldApplyBackPressureWhilePeerDoesNotRead"),
+    /** Drops a message for which the handler returned RETRY because its echo was back-pressured. */
     DROP_WHEN_FULL("shouldNeitherDropNorDeadlockAnEchoUnderBackPressure"),
     /** Treats RETRY as CONSUMED. */
-    IGNORE_RETRY("shouldDeliverTheSameAgainAfterRetry"),
-    /** Delivers after RETRY something else. */
-    RETRY_ANOTHER("shouldDeliverTheSameAgainAfterRetry"),
-    /** Does not wake a send that waits when its connection closes. */
-    KEEP_SENDER_WAITING("shouldEndAWaitingSendWithClosedWhenAnotherThreadCloses"),
-    /** Stays connecting for ever when nobody listens. */
-    CONNECT_FOR_EVER("shouldReportUnreachableWhenNobodyListens"),
-    /** Takes messages before it is open, and loses them. */
+    IGNORE_RETRY("shouldRedeliverSameMessageAfterRetry"),
+    /** Delivers a different message after RETRY. */
+    RETRY_ANOTHER("shouldRedeliverSameMessageAfterRetry"),
+    /** Does not wake a blocked send when its connection closes. */
+    KEEP_SENDER_WAITING("shouldWakeBlockedSendWhenAnotherThreadCloses"),
+    /** Stays in CONNECTING forever if there is no listener. */
+    HANG_IN_CONNECT("shouldReportUnreachableWithoutListener"),
+    /** Accepts and drops messages before the connection is open. */
     ACCEPT_BEFORE_OPEN("shouldRefuseToSendBeforeItIsOpen"),
     /** Throws from a send on a closed connection. */
     THROW_WHEN_CLOSED("shouldRefuseToSendOnceClosed"),
-    /** Takes an address away from whoever listens there. */
-    STEAL_ADDRESS("shouldNameTheAddressThatIsTaken"),
-    /** Throws when something is closed again. */
-    CLOSE_ONCE_ONLY("shouldCloseTwiceWithoutHarm"),
+    /** Binds to an address that is in use. */
+    STEAL_ADDRESS("shouldReportAddressInUse"),
+    /** Throws on a second close. */
+    CLOSE_ONCE_ONLY("shouldCloseIdempotently"),
     /** Calls onClosed again when the node closes. */
     REPORT_CLOSE_TWICE("shouldCallOnClosedOnceAndLast"),
-    /** Forgets at a graceful close what was not flushed. */
+    /** Discards unflushed messages in a graceful close. */
     CLOSE_WITHOUT_FLUSH("shouldDeliverEverythingBeforeItClosesGracefully"),
-    /** Closes although the peer, which is gone, has sent messages that the handler has not taken. */
-    CLOSE_BEFORE_THE_LAST_MESSAGE("shouldHandOverWhatWasDeliveredBeforeTheOtherEndClosed"),
-    /** Does not give an address back when the node closes. */
-    KEEP_ADDRESS("shouldRestartAtTheSameAddress"),
+    /** Reports the peer's close before the handler has consumed all of its messages. */
+    CLOSE_BEFORE_THE_LAST_MESSAGE("shouldPassDeliveredMessagesToHandlerAfterSenderCloses"),
+    /** Does not unbind its address when the node closes. */
+    LEAK_ADDRESS("shouldRestartAtTheSameAddress"),
     /** Closes the connections with their listener. */
     CLOSE_ALL_WITH_LISTENER("shouldKeepConnectionsWhenTheListenerCloses"),
-    /** Does not wake a poll that waits when its connection closes. */
+    /** Does not wake a blocked poll when its connection closes. */
     KEEP_POLLER_WAITING("shouldWakeAThreadThatPollsWhenItsConnectionCloses"),
-    /** Does not wake a poll that waits when its node closes. */
-    FORGET_CONNECTIONS_AT_CLOSE("shouldEndEveryWaitWhenItsNodeCloses"),
-    /** Never tells the connecting end that its peer closed. */
-    HIDE_CLOSE_FROM_CONNECTOR("shouldTellThatThePeerClosedTheConnection"),
-    /** Never tells the listening end that its peer closed. */
-    HIDE_CLOSE_FROM_LISTENER("shouldTellTheListeningEndThatThePeerClosed"),
-    /** Never tells that the peer's node closed, only that its connection did. */
-    HIDE_NODE_CLOSE("shouldTellThatThePeersNodeClosed"),
-    /** Goes on as if nothing happened when a handler throws. */
+    /** Does not wake a blocked poll when its node closes. */
+    LEAVE_CONNECTIONS_OPEN("shouldWakeBlockedThreadsWhenNodeCloses"),
+    /** Never notifies the client that the server closed. */
+    HIDE_CLOSE_FROM_CLIENT("shouldNotifyClientWhenServerClosesConnection"),
+    /** Never notifies the server that the client closed. */
+    HIDE_CLOSE_FROM_SERVER("shouldNotifyServerWhenClientClosesConnection"),
+    /** Reports the close of the peer's connection, but not of the peer's node. */
+    HIDE_NODE_CLOSE("shouldNotifyClientWhenServerNodeCloses"),
+    /** Swallows exceptions from handlers. */
     SWALLOW_EXCEPTION("shouldCloseOnlyTheConnectionWhoseHandlerThrows"),
     /** Closes every connection of the node when a handler throws. */
-    CLOSE_ALL_ON_EXCEPTION("shouldCloseOnlyTheConnectionWhoseHandlerThrowsAtTheConnectingEnd"),
-    /** Loses what is sent from inside onOpen. */
+    CLOSE_ALL_ON_EXCEPTION("shouldCloseOnlyTheClientConnectionWhoseHandlerThrows"),
+    /** Drops messages that are sent from onOpen. */
     DROP_IN_ON_OPEN("shouldSendFromInsideOnOpen"),
     /** Ignores a close from inside a callback. */
     IGNORE_CLOSE_IN_CALLBACK("shouldLetAHandlerCloseFromInsideACallback"),
-    /** Loses messages that another thread than the delivering one sends. */
+    /** Drops messages that are sent from a thread other than the delivering thread. */
     DROP_FROM_OTHER_THREAD("shouldDeliverWhileAnotherThreadSends"),
-    /** Delivers a message to another connection of the node now and then. */
+    /** Periodically delivers a message on the wrong connection. */
     CROSS_CONNECTIONS("shouldServeManyConnectionsOfOneNode"),
-    /** Lets a stranger say what it likes, and keeps listening to it. */
+    /** Keeps a connection open although the peer violates the protocol. */
     TOLERATE_GARBAGE("shouldCloseAndCountAConnectionThatSendsGarbage"),
     /** Leaves a thread running. */
-    LEAK_THREAD("shouldLeaveNothingBehind"),
+    LEAK_THREAD("shouldNotLeakResources"),
     /** Leaves a descriptor open. */
-    LEAK_DESCRIPTOR("shouldLeaveNothingBehind"),
-    /** Leaves a file. */
-    LEAK_FILE("shouldLeaveNothingBehind"),
-    /** Makes an object for every message. */
-    ALLOCATE("shouldAllocateNextToNothingForAnEcho");
+    LEAK_DESCRIPTOR("shouldNotLeakResources"),
+    /** Leaves a file behind. */
+    LEAK_FILE("shouldNotLeakResources"),
+    /** Allocates for every message. */
+    ALLOCATE("shouldNotAllocateInSteadyState");
 
     private final String test;
 
@@ -99,23 +99,15 @@ public enum Fault {
         this.test = test;
     }
 
-    /**
-     * The test that must find it.
-     *
-     * @return the name of a test method of the kit; empty for {@link #NONE}.
-     */
+    /** Returns the name of the TCK test that must detect this fault, or an empty string for {@link #NONE}. */
     public String test() {
         return test;
     }
 
-    /**
-     * The transport with this fault, as the kit is to run it.
-     *
-     * @return a spec string, with the option that the fault needs to show.
-     */
+    /** Returns the spec with the options that expose this fault. */
     public String spec() {
         return switch (this) {
-            case KEEP_SENDER_WAITING, KEEP_POLLER_WAITING, FORGET_CONNECTIONS_AT_CLOSE -> "memory?waits=true";
+            case KEEP_SENDER_WAITING, KEEP_POLLER_WAITING, LEAVE_CONNECTIONS_OPEN -> "memory?blocking=true";
             case TOLERATE_GARBAGE -> "memory?port=true";
             default -> "memory";
         };

@@ -1,7 +1,7 @@
 package io.fizeau.core.tck.faulty;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -18,7 +18,10 @@ import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One end: reads one ring, writes the other. Callbacks happen under a lock, so that a close by any thread can report itself. */
+/**
+ * A connection that reads one ring buffer and writes another. Callbacks run under a lock, so any thread can close the
+ * connection and report it.
+ */
 final class MemoryConnection implements Connection, ControlledMessageHandler {
     private static final long READ_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(12);
     private static final long PARK_NS = 20_000;
@@ -28,20 +31,20 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
     private final Address remote;
     private final OneToOneRingBuffer in;
     private final OneToOneRingBuffer out;
-    private final Wire wire;
-    private final boolean isConnector;
-    private final ReentrantLock callbacks = new ReentrantLock();
+    private final FaultyRingWriter writer;
+    private final boolean isClient;
+    private final ReentrantLock callbackLock = new ReentrantLock();
     private final AtomicReference<@Nullable CloseReason> reason = new AtomicReference<>();
-    private volatile @Nullable MemoryConnection peer; // the accepting node, once
-    private volatile boolean isRefused; // the listener
-    private volatile boolean isOpen; // under the lock
-    private volatile @Nullable Object attachment; // the user
-    private volatile @Nullable Thread deliverer; // under the lock
-    private boolean isReported; // under the lock, as the rest
+    private volatile @Nullable MemoryConnection peer; // written once by the accepting node
+    private volatile boolean isRefused; // written by the listener
+    private volatile boolean isOpen; // guarded by callbackLock
+    private volatile @Nullable Object attachment; // written by the application
+    private volatile @Nullable Thread deliveringThread; // guarded by callbackLock
+    private boolean isCloseReported; // guarded by callbackLock, as are the next three fields
     private boolean isOpening;
-    private boolean isRetried;
+    private boolean isRetryPending;
     private long delivered;
-    private long sent; // the sending thread
+    private long sent; // sending thread only
 
     MemoryConnection(
             final MemoryNode node,
@@ -56,26 +59,27 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         this.in = in;
         this.out = out;
         this.peer = peer;
-        this.isConnector = peer == null;
-        this.wire = new Wire(out, node.fault(), node.sends());
+        this.isClient = peer == null;
+        this.writer = new FaultyRingWriter(out, node.fault(), node.sendMode());
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        final SendStatus refusal = refusal(length);
-        if (refusal != null) {
-            return refusal;
+        final SendStatus rejection = checkSend(length);
+        if (rejection != null) {
+            return rejection;
         }
-        if (isLost()) {
+        if (shouldDrop()) {
             return SendStatus.ACCEPTED;
         }
-        final boolean isInCallback = callbacks.isHeldByCurrentThread();
-        final Wire to = node.has(Fault.CROSS_CONNECTIONS) && ++sent % 7 == 0 ? node.anyOther(this).wire : wire;
-        while (!to.write(buffer, offset, length, isInCallback)) {
+        final boolean isInCallback = callbackLock.isHeldByCurrentThread();
+        final FaultyRingWriter target =
+                node.has(Fault.CROSS_CONNECTIONS) && ++sent % 7 == 0 ? node.anyOther(this).writer : writer;
+        while (!target.write(buffer, offset, length, isInCallback)) {
             if (node.has(Fault.THROW_WHEN_FULL)) {
                 throw new IllegalStateException("full");
             }
-            if (!node.waits()) {
+            if (!node.isBlocking()) {
                 return SendStatus.BACK_PRESSURED;
             }
             final MemoryConnection other = peer;
@@ -92,11 +96,11 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
 
     @Override
     public SendStatus flush() {
-        final SendStatus refusal = refusal(0);
-        if (refusal == null && node.has(Fault.CLOSE_WITHOUT_FLUSH)) {
-            wire.release();
+        final SendStatus rejection = checkSend(0);
+        if (rejection == null && node.has(Fault.CLOSE_WITHOUT_FLUSH)) {
+            writer.flushHeld();
         }
-        return refusal == null ? SendStatus.ACCEPTED : refusal;
+        return rejection == null ? SendStatus.ACCEPTED : rejection;
     }
 
     @Override
@@ -106,21 +110,21 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
 
     @Override
     public int poll(final int limit) {
-        if (node.driving() == Driving.OWN) {
+        if (node.threadingMode() == ThreadingMode.INTERNAL) {
             return 0;
         }
         final long startNs = System.nanoTime();
-        int work = deliver(limit);
-        while (node.waits()
-                && work == 0
-                && !isRetried
+        int workCount = deliver(limit);
+        while (node.isBlocking()
+                && workCount == 0
+                && !isRetryPending
                 && isOpen
-                && mayWait()
+                && mayBlock()
                 && System.nanoTime() - startNs < READ_TIMEOUT_NS) {
             LockSupport.parkNanos(PARK_NS);
-            work = advance() + deliver(limit);
+            workCount = advance() + deliver(limit);
         }
-        return work;
+        return workCount;
     }
 
     @Override
@@ -137,8 +141,8 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
     }
 
     @Override
-    public Driving driving() {
-        return node.driving();
+    public ThreadingMode threadingMode() {
+        return node.threadingMode();
     }
 
     @Override
@@ -152,8 +156,8 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
     }
 
     @Override
-    public void attach(final @Nullable Object user) {
-        attachment = user;
+    public void attach(final @Nullable Object newAttachment) {
+        attachment = newAttachment;
     }
 
     @Override
@@ -163,7 +167,7 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
 
     @Override
     public void close() {
-        if (node.has(Fault.IGNORE_CLOSE_IN_CALLBACK) && callbacks.isHeldByCurrentThread()) {
+        if (node.has(Fault.IGNORE_CLOSE_IN_CALLBACK) && callbackLock.isHeldByCurrentThread()) {
             return;
         }
         if (!close(CloseReason.LOCAL) && node.has(Fault.CLOSE_ONCE_ONLY)) {
@@ -173,26 +177,26 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
 
     @Override
     public Action onMessage(final int type, final MutableDirectBuffer buffer, final int offset, final int length) {
-        final boolean isWrong = isRetried && node.has(Fault.RETRY_ANOTHER) && length > 0;
+        final boolean truncates = isRetryPending && node.has(Fault.RETRY_ANOTHER) && length > 0;
         final Delivery delivery;
         try {
-            delivery = handler.onMessage(this, buffer, offset, isWrong ? length - 1 : length);
+            delivery = handler.onMessage(this, buffer, offset, truncates ? length - 1 : length);
         } catch (final RuntimeException | Error e) {
             fail(e);
             return Action.BREAK;
         }
-        isRetried = delivery == Delivery.RETRY;
-        if (isRetried && !node.has(Fault.IGNORE_RETRY) && !(node.has(Fault.DROP_WHEN_FULL) && isFull())) {
+        isRetryPending = delivery == Delivery.RETRY;
+        if (isRetryPending && !node.has(Fault.IGNORE_RETRY) && !(node.has(Fault.DROP_WHEN_FULL) && isFull())) {
             return Action.ABORT;
         }
-        isRetried = false;
+        isRetryPending = false;
         delivered++;
         return reason.get() == null ? Action.CONTINUE : Action.BREAK;
     }
 
-    /** Takes the next step of its life, if one is due. */
+    /** Performs the next state transition, if one is due, and returns the work count. */
     int advance() {
-        if (isReported) {
+        if (isCloseReported) {
             return 0;
         }
         final MemoryConnection other = peer;
@@ -200,7 +204,7 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
             close(CloseReason.UNREACHABLE);
         } else if (!isOpen && other != null) {
             open();
-        } else if (other != null && other.reason.get() != null && isReadOut() && isTold(other)) {
+        } else if (other != null && other.reason.get() != null && isDrained() && canSeeCloseOf(other)) {
             close(CloseReason.PEER_CLOSED);
         } else {
             return 0;
@@ -208,25 +212,25 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         return 1;
     }
 
-    /** Delivers up to so many messages. */
+    /** Delivers up to {@code limit} messages. */
     int deliver(final int limit) {
-        if (!isOpen || reason.get() != null || !callbacks.tryLock()) {
+        if (!isOpen || reason.get() != null || !callbackLock.tryLock()) {
             return 0;
         }
         final long before = delivered;
         try {
             if (node.has(Fault.SEND_IN_POLLS_ONLY)) {
-                wire.release();
+                writer.flushHeld();
             }
-            deliverer = Thread.currentThread();
+            deliveringThread = Thread.currentThread();
             in.controlledRead(this, node.has(Fault.EXCEED_LIMIT) ? limit + 3 : limit);
-            if (node.has(Fault.INVENT) && delivered == before && delivered % 4 == 3) {
+            if (node.has(Fault.SPURIOUS_MESSAGE) && delivered == before && delivered % 4 == 3) {
                 onMessage(1, node.emptyBuffer(), 0, 0);
             }
         } finally {
-            callbacks.unlock();
+            callbackLock.unlock();
         }
-        report();
+        reportClose();
         return (int) (delivered - before);
     }
 
@@ -234,30 +238,30 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         isRefused = true;
     }
 
-    /** The peer's end of this connection, as another node accepts it. */
-    MemoryConnection acceptAt(final MemoryNode acceptor, final ConnectionHandler acceptorsHandler) {
-        final MemoryConnection accepted = new MemoryConnection(acceptor, acceptorsHandler, remote, out, in, this);
+    /** Creates and opens the server side of this connection. */
+    MemoryConnection acceptAt(final MemoryNode serverNode, final ConnectionHandler serverHandler) {
+        final MemoryConnection accepted = new MemoryConnection(serverNode, serverHandler, remote, out, in, this);
         accepted.open();
         peer = accepted;
         return accepted;
     }
 
-    boolean isOver() {
-        return isReported;
+    boolean hasReportedClose() {
+        return isCloseReported;
     }
 
-    boolean close(final CloseReason why) {
-        final boolean isFirst = reason.compareAndSet(null, why);
-        report();
+    boolean close(final CloseReason closeReason) {
+        final boolean isFirst = reason.compareAndSet(null, closeReason);
+        reportClose();
         return isFirst;
     }
 
-    void reportAgain() {
+    void reportCloseAgain() {
         handler.onClosed(this, CloseReason.LOCAL);
     }
 
     private void open() {
-        callbacks.lock();
+        callbackLock.lock();
         try {
             isOpen = true;
             isOpening = true;
@@ -266,26 +270,26 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
             fail(e);
         } finally {
             isOpening = false;
-            callbacks.unlock();
+            callbackLock.unlock();
         }
-        report();
+        reportClose();
     }
 
-    // Whoever holds the lock looks again after giving it back, so that a close during a callback is reported after it.
-    private void report() {
-        while (reason.get() != null && !isReported && callbacks.tryLock()) {
+    // The lock holder checks again after unlocking, so a close during a callback is reported after the callback.
+    private void reportClose() {
+        while (reason.get() != null && !isCloseReported && callbackLock.tryLock()) {
             try {
-                final CloseReason why = reason.get();
-                if (!isReported && why != null && callbacks.getHoldCount() == 1) {
-                    isReported = true;
-                    handler.onClosed(this, why);
-                } else if (callbacks.getHoldCount() > 1) {
-                    return; // inside a callback: reported when it has returned
+                final CloseReason closeReason = reason.get();
+                if (!isCloseReported && closeReason != null && callbackLock.getHoldCount() == 1) {
+                    isCloseReported = true;
+                    handler.onClosed(this, closeReason);
+                } else if (callbackLock.getHoldCount() > 1) {
+                    return; // inside a callback: report after it returns
                 }
             } catch (final RuntimeException | Error e) {
-                node.tell(e);
+                node.reportError(e);
             } finally {
-                callbacks.unlock();
+                callbackLock.unlock();
             }
         }
     }
@@ -294,14 +298,14 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         if (node.has(Fault.SWALLOW_EXCEPTION)) {
             return;
         }
-        node.tell(thrown);
+        node.reportError(thrown);
         close(CloseReason.FAILED);
         if (node.has(Fault.CLOSE_ALL_ON_EXCEPTION)) {
             node.closeConnections();
         }
     }
 
-    private @Nullable SendStatus refusal(final int length) {
+    private @Nullable SendStatus checkSend(final int length) {
         if (reason.get() != null) {
             if (node.has(Fault.THROW_WHEN_CLOSED)) {
                 throw new IllegalStateException("closed");
@@ -317,11 +321,11 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         return null;
     }
 
-    private boolean isLost() {
+    private boolean shouldDrop() {
         return switch (node.fault()) {
             case DROP_IN_ON_OPEN -> isOpening;
             case DROP_FROM_OTHER_THREAD ->
-                deliverer != null && deliverer != Thread.currentThread() && isConnector && ++sent % 100 == 0;
+                deliveringThread != null && deliveringThread != Thread.currentThread() && isClient && ++sent % 100 == 0;
             default -> false;
         };
     }
@@ -330,20 +334,20 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         return out.size() > out.capacity() / 2;
     }
 
-    private boolean isReadOut() {
+    private boolean isDrained() {
         return in.size() == 0 || node.has(Fault.CLOSE_BEFORE_THE_LAST_MESSAGE);
     }
 
-    private boolean isTold(final MemoryConnection other) {
+    private boolean canSeeCloseOf(final MemoryConnection other) {
         return switch (node.fault()) {
-            case HIDE_CLOSE_FROM_CONNECTOR -> !isConnector;
-            case HIDE_CLOSE_FROM_LISTENER -> isConnector;
+            case HIDE_CLOSE_FROM_CLIENT -> !isClient;
+            case HIDE_CLOSE_FROM_SERVER -> isClient;
             case HIDE_NODE_CLOSE -> !other.node.isClosed();
             default -> true;
         };
     }
 
-    private boolean mayWait() {
+    private boolean mayBlock() {
         if (node.has(Fault.KEEP_POLLER_WAITING) && !Thread.currentThread().isInterrupted()) {
             return true;
         }

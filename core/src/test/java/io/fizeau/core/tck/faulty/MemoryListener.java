@@ -1,7 +1,7 @@
 package io.fizeau.core.tck.faulty;
 
 import io.fizeau.core.address.Address;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import java.util.ArrayDeque;
@@ -9,18 +9,21 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A name in the network, and who waits to be accepted there. */
+/** A bound address with its accept backlog. */
 final class MemoryListener implements Listener {
     private final MemoryNode node;
     private final Address address;
     private final ConnectionHandler handler;
-    private final @Nullable Port port;
+    private final @Nullable RejectingTcpPort port;
     private final AtomicLong accepted = new AtomicLong();
-    private final Queue<MemoryConnection> waiting = new ArrayDeque<>(); // under the lock of this
-    private volatile boolean isClosed; // under the lock of this
+    private final Queue<MemoryConnection> backlog = new ArrayDeque<>(); // guarded by this
+    private volatile boolean isClosed; // guarded by this
 
     MemoryListener(
-            final MemoryNode node, final Address address, final ConnectionHandler handler, final @Nullable Port port) {
+            final MemoryNode node,
+            final Address address,
+            final ConnectionHandler handler,
+            final @Nullable RejectingTcpPort port) {
         this.port = port;
         this.node = node;
         this.address = address;
@@ -33,8 +36,8 @@ final class MemoryListener implements Listener {
     }
 
     @Override
-    public Driving driving() {
-        return node.driving();
+    public ThreadingMode threadingMode() {
+        return node.threadingMode();
     }
 
     @Override
@@ -57,30 +60,30 @@ final class MemoryListener implements Listener {
                 return;
             }
             isClosed = true;
-            waiting.forEach(MemoryConnection::refuse);
-            waiting.clear();
+            backlog.forEach(MemoryConnection::refuse);
+            backlog.clear();
         }
         if (port != null) {
             port.close();
         }
-        node.forget(this);
+        node.unregister(this);
     }
 
     ConnectionHandler handler() {
         return handler;
     }
 
-    synchronized boolean enqueue(final MemoryConnection connecting) {
-        return !isClosed && waiting.add(connecting);
+    synchronized boolean enqueue(final MemoryConnection clientConnection) {
+        return !isClosed && backlog.add(clientConnection);
     }
 
     @Nullable
-    MemoryConnection nextWaiting() {
+    MemoryConnection pollBacklog() {
         if (isClosed) {
             return null;
         }
         synchronized (this) {
-            final MemoryConnection next = waiting.poll();
+            final MemoryConnection next = backlog.poll();
             if (next != null) {
                 accepted.incrementAndGet();
             }

@@ -2,10 +2,11 @@ package io.fizeau.core.tck.faulty;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
-import io.fizeau.core.settings.Idle;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.SendMode;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -23,17 +24,17 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/** One end's listeners and connections, and the thread that drives them if the caller does not. */
+/** A node of the {@link MemoryTransport}, with an optional internal thread. */
 final class MemoryNode implements Node {
     private static final int POLL_LIMIT = 16;
 
     private final Map<String, MemoryListener> network;
     private final Fault fault;
     private final NodeContext context;
-    private final Driving driving;
-    private final Sends sends;
-    private final boolean waits;
-    private final Litter litter;
+    private final ThreadingMode threadingMode;
+    private final SendMode sendMode;
+    private final boolean isBlocking;
+    private final ResourceLeak leak;
     private final List<MemoryListener> listeners = new CopyOnWriteArrayList<>();
     private final List<MemoryConnection> connections = new CopyOnWriteArrayList<>();
     private final List<MemoryConnection> closedConnections = new CopyOnWriteArrayList<>();
@@ -45,17 +46,18 @@ final class MemoryNode implements Node {
             final Map<String, MemoryListener> network,
             final Fault fault,
             final NodeContext context,
-            final Driving driving,
-            final Sends sends,
-            final boolean waits) {
+            final ThreadingMode threadingMode,
+            final SendMode sendMode,
+            final boolean isBlocking) {
         this.network = network;
         this.fault = fault;
         this.context = context;
-        this.driving = driving;
-        this.sends = sends;
-        this.waits = waits;
-        this.litter = Litter.of(fault, context);
-        this.thread = driving == Driving.OWN ? context.threads().newThread(this::run) : null;
+        this.threadingMode = threadingMode;
+        this.sendMode = sendMode;
+        this.isBlocking = isBlocking;
+        this.leak = ResourceLeak.of(fault, context);
+        this.thread =
+                threadingMode == ThreadingMode.INTERNAL ? context.threads().newThread(this::run) : null;
         if (thread != null) {
             thread.start();
         }
@@ -63,15 +65,16 @@ final class MemoryNode implements Node {
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final Port port = address instanceof HostPort hostPort ? Port.open(hostPort, fault, context) : null;
-        final Address taken = port == null ? address : port.address();
-        final MemoryListener listener = new MemoryListener(this, taken, handler, port);
-        if (network.putIfAbsent(taken.text(), listener) != null) {
+        final RejectingTcpPort port =
+                address instanceof HostPort hostPort ? RejectingTcpPort.open(hostPort, fault, context) : null;
+        final Address boundAddress = port == null ? address : port.address();
+        final MemoryListener listener = new MemoryListener(this, boundAddress, handler, port);
+        if (network.putIfAbsent(boundAddress.text(), listener) != null) {
             if (fault != Fault.STEAL_ADDRESS) {
                 throw new TransportException(
-                        TransportException.NextStep.RETRY, "address " + address.text() + " is taken: choose another");
+                        NextStep.RETRY, "address " + address.text() + " is in use: choose another");
             }
-            network.put(taken.text(), listener);
+            network.put(boundAddress.text(), listener);
         }
         listeners.add(listener);
         return listener;
@@ -81,7 +84,7 @@ final class MemoryNode implements Node {
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final MemoryConnection connection = new MemoryConnection(this, handler, address, newRing(), newRing(), null);
         final MemoryListener listener = network.get(address.text());
-        if ((listener == null || !listener.enqueue(connection)) && fault != Fault.CONNECT_FOR_EVER) {
+        if ((listener == null || !listener.enqueue(connection)) && fault != Fault.HANG_IN_CONNECT) {
             connection.refuse();
         }
         connections.add(connection);
@@ -90,7 +93,7 @@ final class MemoryNode implements Node {
 
     @Override
     public int poll(final int limit) {
-        return driving == Driving.OWN || isClosed.get() ? 0 : drive(limit);
+        return threadingMode == ThreadingMode.INTERNAL || isClosed.get() ? 0 : doWork(limit);
     }
 
     @Override
@@ -98,10 +101,10 @@ final class MemoryNode implements Node {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
-        if (fault != Fault.KEEP_ADDRESS) {
+        if (fault != Fault.LEAK_ADDRESS) {
             listeners.forEach(MemoryListener::close);
         }
-        if (fault != Fault.FORGET_CONNECTIONS_AT_CLOSE) {
+        if (fault != Fault.LEAVE_CONNECTIONS_OPEN) {
             closeConnections();
         }
         if (thread != null && thread != Thread.currentThread()) {
@@ -111,25 +114,25 @@ final class MemoryNode implements Node {
                 Thread.currentThread().interrupt();
             }
         }
-        if (fault != Fault.FORGET_CONNECTIONS_AT_CLOSE) {
-            closeConnections(); // what the thread accepted last
+        if (fault != Fault.LEAVE_CONNECTIONS_OPEN) {
+            closeConnections(); // connections that the thread accepted meanwhile
         }
         if (fault == Fault.REPORT_CLOSE_TWICE) {
-            closedConnections.forEach(MemoryConnection::reportAgain);
+            closedConnections.forEach(MemoryConnection::reportCloseAgain);
         }
-        litter.clean();
+        leak.onNodeClose();
     }
 
-    Driving driving() {
-        return driving;
+    ThreadingMode threadingMode() {
+        return threadingMode;
     }
 
-    Sends sends() {
-        return sends;
+    SendMode sendMode() {
+        return sendMode;
     }
 
-    boolean waits() {
-        return waits;
+    boolean isBlocking() {
+        return isBlocking;
     }
 
     boolean isClosed() {
@@ -140,19 +143,19 @@ final class MemoryNode implements Node {
         return fault;
     }
 
-    boolean has(final Fault which) {
-        return fault == which;
+    boolean has(final Fault candidate) {
+        return fault == candidate;
     }
 
     UnsafeBuffer emptyBuffer() {
         return empty;
     }
 
-    void tell(final Throwable error) {
+    void reportError(final Throwable error) {
         context.errors().onError(error);
     }
 
-    void forget(final MemoryListener listener) {
+    void unregister(final MemoryListener listener) {
         network.remove(listener.address().text(), listener);
         listeners.remove(listener);
         if (fault == Fault.CLOSE_ALL_WITH_LISTENER) {
@@ -172,38 +175,38 @@ final class MemoryNode implements Node {
     }
 
     private void run() {
-        final IdleStrategy idle = Idle.BACKOFF.newStrategy();
+        final IdleStrategy idle = IdleMode.BACKOFF.newStrategy();
         while (!isClosed.get()) {
-            idle.idle(drive(POLL_LIMIT));
+            idle.idle(doWork(POLL_LIMIT));
         }
     }
 
-    private int drive(final int limit) {
-        int work = 0;
+    private int doWork(final int limit) {
+        int workCount = 0;
         for (int i = 0; i < listeners.size(); i++) {
-            work += accept(listeners.get(i));
+            workCount += accept(listeners.get(i));
         }
         int messages = 0;
         for (int i = 0; i < connections.size(); i++) {
             final MemoryConnection connection = connections.get(i);
-            if (connection.isOver()) {
+            if (connection.hasReportedClose()) {
                 connections.remove(connection);
                 closedConnections.add(connection);
-            } else if (!waits || driving == Driving.OWN) {
+            } else if (!isBlocking || threadingMode == ThreadingMode.INTERNAL) {
                 messages += messages < limit ? connection.deliver(limit - messages) : 0;
             }
-            work += connection.advance();
+            workCount += connection.advance();
         }
-        return work + messages;
+        return workCount + messages;
     }
 
     private int accept(final MemoryListener listener) {
         int count = 0;
-        MemoryConnection connecting = listener.nextWaiting();
-        while (connecting != null) {
-            connections.add(connecting.acceptAt(this, listener.handler()));
+        MemoryConnection clientConnection = listener.pollBacklog();
+        while (clientConnection != null) {
+            connections.add(clientConnection.acceptAt(this, listener.handler()));
             count++;
-            connecting = listener.nextWaiting();
+            clientConnection = listener.pollBacklog();
         }
         return count;
     }

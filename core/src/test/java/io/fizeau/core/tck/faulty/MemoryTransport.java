@@ -6,11 +6,11 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.List;
 import java.util.Map;
@@ -19,28 +19,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Two rings for each connection, within one JVM; correct, but for one chosen fault. Not found by {@link java.util.ServiceLoader}:
- * give an instance to {@link io.fizeau.core.registry.Transports#of}. Each instance is a network of its own.
+ * An in-process transport with two ring buffers per connection and one injected {@link Fault}. Each instance is a
+ * separate network. It is not registered with {@link java.util.ServiceLoader}; pass an instance to
+ * {@link io.fizeau.core.registry.Transports#of}.
  */
 public final class MemoryTransport implements Transport {
-    /** The longest message: an eighth of a ring. */
+    /** The max message length, which is one eighth of the ring buffer's capacity. */
     static final int MAX_MESSAGE_BYTES = 8 << 10;
 
     private static final long LIVENESS_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final Option<Boolean> WAITS = Option.flag("waits", false, "whether send and poll wait for the peer");
+    private static final Option<Boolean> WAITS = Option.flag("blocking", false, "whether send and poll block");
 
     private static final Option<Boolean> PORT =
-            Option.flag("port", false, "whether a listener has a TCP port too, at which strangers are rejected");
+            Option.flag("port", false, "whether a listener also opens a TCP port that rejects all input");
 
     private final Fault fault;
     private final Map<String, MemoryListener> listeners = new ConcurrentHashMap<>();
-    private final AtomicInteger names = new AtomicInteger();
+    private final AtomicInteger addressCounter = new AtomicInteger();
 
-    /**
-     * Creates a network.
-     *
-     * @param fault what it does wrong.
-     */
+    /** Creates a transport with the given fault. */
     public MemoryTransport(final Fault fault) {
         this.fault = fault;
     }
@@ -52,7 +49,7 @@ public final class MemoryTransport implements Transport {
 
     @Override
     public String description() {
-        return "two rings in one JVM, with the fault " + fault;
+        return "in-process ring buffers with the fault " + fault;
     }
 
     @Override
@@ -62,7 +59,7 @@ public final class MemoryTransport implements Transport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        final Guarantees plain = Guarantees.connected(
+        final Guarantees nonBlocking = Guarantees.connected(
                 MAX_MESSAGE_BYTES,
                 LIVENESS_NS,
                 Guarantee.RELIABLE,
@@ -74,18 +71,19 @@ public final class MemoryTransport implements Transport {
                 Guarantee.CONCURRENT_SEND,
                 Guarantee.REJECTS_GARBAGE);
         return settings.get(WAITS)
-                ? plain.with(Guarantee.BLOCKING_SEND, Guarantee.BLOCKING_DELIVERY, Guarantee.POLLED_PER_CONNECTION)
-                : plain;
+                ? nonBlocking.with(
+                        Guarantee.BLOCKING_SEND, Guarantee.BLOCKING_DELIVERY, Guarantee.POLLED_PER_CONNECTION)
+                : nonBlocking;
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return DrivingSupport.BOTH;
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return ThreadingSupport.BOTH;
     }
 
     @Override
     public Address loopbackAddress(final Settings settings) {
-        return settings.get(PORT) ? HostPort.loopback() : new Channel("memory:" + names.incrementAndGet(), 0);
+        return settings.get(PORT) ? HostPort.loopback() : new Channel("memory:" + addressCounter.incrementAndGet(), 0);
     }
 
     @Override
@@ -94,7 +92,7 @@ public final class MemoryTransport implements Transport {
                 listeners,
                 fault,
                 context,
-                DrivingSupport.BOTH.forListening(settings.get(CommonOptions.DRIVING)),
+                ThreadingSupport.BOTH.serverMode(settings.get(CommonOptions.THREADING)),
                 settings.get(CommonOptions.SENDS),
                 settings.get(WAITS));
     }

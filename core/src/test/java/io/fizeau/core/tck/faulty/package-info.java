@@ -1,4 +1,4 @@
-/** A little transport within one JVM that keeps its promises, and the faults that make it break one each: they prove the kit. */
+/** An in-process transport with injectable faults, which verifies that the TCK detects each violation. */
 @NullMarked
 package io.fizeau.core.tck.faulty;
 

@@ -13,76 +13,76 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the datagrams of one client to a server and back, and loses some in either direction. Run by a thread of its own. */
+/** A UDP relay between one client and a server that drops datagrams in both directions. Runs on its own thread. */
 final class LossyRelay implements AutoCloseable, Runnable {
-    private static final int LOST_PERCENT = 5;
+    private static final int LOSS_PERCENT = 5;
     private static final long PARK_NS = 20_000;
 
-    private final DatagramChannel front;
-    private final DatagramChannel back;
+    private final DatagramChannel clientChannel;
+    private final DatagramChannel serverChannel;
     private final Address address;
     private final Random random = new Random(1);
-    private final ByteBuffer room = ByteBuffer.allocateDirect(1 << 16);
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
     private @Nullable SocketAddress client;
 
     LossyRelay(final HostPort server) throws IOException {
-        front = DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        back = DatagramChannel.open().connect(server.resolve());
-        front.configureBlocking(false);
-        back.configureBlocking(false);
-        address = HostPort.of((InetSocketAddress) front.getLocalAddress());
+        clientChannel = DatagramChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        serverChannel = DatagramChannel.open().connect(server.resolve());
+        clientChannel.configureBlocking(false);
+        serverChannel.configureBlocking(false);
+        address = HostPort.of((InetSocketAddress) clientChannel.getLocalAddress());
     }
 
-    /** Where the client connects to. */
+    /** Returns the address that the client connects to. */
     Address address() {
         return address;
     }
 
     @Override
     public void run() {
-        while (front.isOpen()) {
+        while (clientChannel.isOpen()) {
             try {
-                if (!toServer() && !toClient()) {
+                if (!forwardToServer() && !forwardToClient()) {
                     LockSupport.parkNanos(PARK_NS);
                 }
             } catch (final ClosedChannelException e) {
                 return;
             } catch (final IOException e) {
-                // One of the ends has closed its port: that datagram is lost like others.
+                // One side has closed its port. Treat the datagram as lost.
                 Thread.onSpinWait();
             }
         }
     }
 
-    private boolean toServer() throws IOException {
-        final SocketAddress from = front.receive(room.clear());
+    private boolean forwardToServer() throws IOException {
+        final SocketAddress from = clientChannel.receive(buffer.clear());
         if (from == null) {
             return false;
         }
         client = from;
-        if (isLucky()) {
-            back.write(room.flip());
+        if (shouldForward()) {
+            serverChannel.write(buffer.flip());
         }
         return true;
     }
 
-    private boolean toClient() throws IOException {
-        if (back.read(room.clear()) <= 0) {
+    private boolean forwardToClient() throws IOException {
+        if (serverChannel.read(buffer.clear()) <= 0) {
             return false;
         }
-        if (isLucky()) {
-            front.send(room.flip(), client);
+        if (shouldForward()) {
+            clientChannel.send(buffer.flip(), client);
         }
         return true;
     }
 
-    private boolean isLucky() {
-        return random.nextInt(100) >= LOST_PERCENT;
+    private boolean shouldForward() {
+        return random.nextInt(100) >= LOSS_PERCENT;
     }
 
     @Override
     public void close() throws IOException {
-        front.close();
-        back.close();
+        clientChannel.close();
+        serverChannel.close();
     }
 }

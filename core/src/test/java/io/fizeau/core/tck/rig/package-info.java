@@ -1,4 +1,4 @@
-/** What the conformance kit's tests are built of: ends that check what they are given, servers here and in another JVM. */
+/** The TCK's fixtures: verifying endpoints, clients, and servers in this or another JVM. */
 @NullMarked
 package io.fizeau.core.tck.rig;
 

@@ -1,11 +1,12 @@
 package io.fizeau.examples;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.callback.CallbackNode;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -42,46 +43,49 @@ import tech.kwik.core.server.ApplicationProtocolConnectionFactory;
 import tech.kwik.core.server.ServerConnectionConfig;
 import tech.kwik.core.server.ServerConnector;
 
-/** The library's streams block, so each connection has a thread that reads and one that writes. */
+/** A QUIC node. The library's streams block, so each connection has a reader thread and a writer thread. */
 final class QuicNode extends CallbackNode {
     private static final String PROTOCOL = "fizeau";
-    private static final int IDLE_MS = 3_000;
-    private static final int CLOSE_MS = 2_000;
+    private static final int IDLE_TIMEOUT_MS = 3_000;
+    private static final int CLOSE_TIMEOUT_MS = 2_000;
     private static final int KEEP_ALIVE_S = 24 * 3_600;
 
     /**
-     * Much more than what is ever under way. The library does not send a lost update of its window again, so a sender that reaches the end of
-     * a small one waits for good.
+     * Far larger than the data in flight. The library does not retransmit a lost flow control update, so a sender that
+     * exhausts a small window stalls forever.
      */
     private static final long WINDOW_BYTES = 4 << 20;
 
-    /** In place of a length: the first thing that both ends send. A server learns of a stream only then, and a client that it was accepted. */
-    private static final int HELLO = -1;
+    /**
+     * The length value that both sides send first. It announces the stream to the server and confirms the accept to the
+     * client.
+     */
+    private static final int OPEN_MARKER = -1;
 
-    /** In place of a length: the end. */
-    private static final int END = -2;
+    /** The length value that marks the end of the stream. */
+    private static final int CLOSE_MARKER = -2;
 
     private final List<QuicChannel> channels = new CopyOnWriteArrayList<>();
-    private final List<Server> servers = new CopyOnWriteArrayList<>();
-    private final Path keys;
+    private final List<QuicListener> servers = new CopyOnWriteArrayList<>();
+    private final Path keyDirectory;
     private final NodeContext context;
 
-    QuicNode(final Path keys, final NodeContext context) {
-        this.keys = keys;
+    QuicNode(final Path keyDirectory, final NodeContext context) {
+        this.keyDirectory = keyDirectory;
         this.context = context;
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final HostPort wanted = hostPort(address);
+        final HostPort requested = hostPort(address);
         try {
-            final DatagramSocket socket = new DatagramSocket(wanted.resolve());
-            final Server server = new Server(socket, handler);
+            final DatagramSocket socket = new DatagramSocket(requested.resolve());
+            final QuicListener server = new QuicListener(socket, handler);
             servers.add(server);
             return server;
         } catch (final IOException | GeneralSecurityException e) {
             throw new TransportException(
-                    TransportException.NextStep.RETRY,
+                    NextStep.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                     e);
         }
@@ -96,8 +100,8 @@ final class QuicNode extends CallbackNode {
 
     @Override
     protected void closeLibrary() {
-        channels.forEach(QuicChannel::awaitEnd);
-        servers.forEach(Server::end);
+        channels.forEach(QuicChannel::joinThreads);
+        servers.forEach(QuicListener::shutdown);
     }
 
     private static HostPort hostPort(final Address address) {
@@ -107,25 +111,25 @@ final class QuicNode extends CallbackNode {
         throw TransportException.badRequest("quic needs host:port, not " + address.text());
     }
 
-    /** One stream, with its threads. */
+    /** A connection over one QUIC stream, with its threads. */
     private final class QuicChannel extends CallbackConnection {
-        private static final int MOST_QUEUED = 64;
+        private static final int MAX_QUEUED_MESSAGES = 64;
 
         /**
-         * What fits into a packet. Of a longer write, the library sometimes sends the first packet and forgets the rest until the next write: its
-         * count of what it has to send is then wrong.
+         * A write size that fits one packet. After a longer write, the library sometimes miscounts its pending bytes
+         * and sends only the first packet until the next write.
          */
-        private static final int PIECE_BYTES = 1_000;
+        private static final int CHUNK_BYTES = 1_000;
 
-        private static final int LONGEST_WAIT_MS = 1_024;
-        private static final byte[] LAST = {};
+        private static final int MAX_WAIT_MS = 1_024;
+        private static final byte[] CLOSE_SENTINEL = {};
 
-        private final BlockingQueue<byte[]> outgoing = new ArrayBlockingQueue<>(2 * MOST_QUEUED);
+        private final BlockingQueue<byte[]> outgoing = new ArrayBlockingQueue<>(2 * MAX_QUEUED_MESSAGES);
         private final List<Thread> threads = new CopyOnWriteArrayList<>();
         private final HostPort peer;
-        private volatile boolean isGreeted; // the reading thread
-        private volatile boolean isEnded; // the reading thread
-        private volatile @Nullable QuicConnection quic; // whoever connects or accepts
+        private volatile boolean isOpenReceived; // written by the reader thread
+        private volatile boolean isReaderDone; // written by the reader thread
+        private volatile @Nullable QuicConnection quic; // written by the connecting or accepting thread
 
         QuicChannel(final HostPort peer, final ConnectionHandler handler) {
             super(handler, context.errors());
@@ -133,8 +137,8 @@ final class QuicNode extends CallbackNode {
             channels.add(this);
         }
 
-        void start(final Runnable work) {
-            final Thread thread = context.threads().newThread(work);
+        void start(final Runnable task) {
+            final Thread thread = context.threads().newThread(task);
             threads.add(thread);
             thread.start();
         }
@@ -145,8 +149,8 @@ final class QuicNode extends CallbackNode {
                         .host(peer.host())
                         .port(peer.port())
                         .applicationProtocol(PROTOCOL)
-                        .connectTimeout(Duration.ofMillis(IDLE_MS))
-                        .maxIdleTimeout(Duration.ofMillis(IDLE_MS))
+                        .connectTimeout(Duration.ofMillis(IDLE_TIMEOUT_MS))
+                        .maxIdleTimeout(Duration.ofMillis(IDLE_TIMEOUT_MS))
                         .defaultStreamReceiveBufferSize(WINDOW_BYTES)
                         .noServerCertificateCheck()
                         .build();
@@ -158,7 +162,7 @@ final class QuicNode extends CallbackNode {
                 start(() -> write(out));
                 read(stream);
             } catch (final IOException e) {
-                ended(CloseReason.UNREACHABLE);
+                enqueueClose(CloseReason.UNREACHABLE);
             }
         }
 
@@ -171,49 +175,49 @@ final class QuicNode extends CallbackNode {
         private void read(final QuicStream stream) {
             try {
                 final DataInputStream in = new DataInputStream(stream.getInputStream());
-                for (int length = in.readInt(); length != END; length = in.readInt()) {
-                    if (length == HELLO) {
-                        isGreeted = true;
-                        opened();
+                for (int length = in.readInt(); length != CLOSE_MARKER; length = in.readInt()) {
+                    if (length == OPEN_MARKER) {
+                        isOpenReceived = true;
+                        enqueueOpen();
                     } else {
                         if (length < 0 || length > QuicTransport.MAX_MESSAGE_BYTES) {
-                            ended(CloseReason.PROTOCOL_ERROR);
+                            enqueueClose(CloseReason.PROTOCOL_ERROR);
                             return;
                         }
-                        received(in.readNBytes(length));
+                        enqueueMessage(in.readNBytes(length));
                     }
-                    // This thread reads for one connection only: so it may wait, and the peer is held back.
-                    while (queuedMessages() > MOST_QUEUED && state() != ConnectionState.CLOSED) {
+                    // This thread serves only one connection, so it may block, which applies back pressure to the peer.
+                    while (queuedMessages() > MAX_QUEUED_MESSAGES && state() != ConnectionState.CLOSED) {
                         LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(50));
                     }
                 }
-                ended(CloseReason.PEER_CLOSED);
-                outgoing.offer(LAST); // the answer that the peer waits for
+                enqueueClose(CloseReason.PEER_CLOSED);
+                outgoing.offer(CLOSE_SENTINEL); // acknowledge the close
             } catch (final IOException e) {
-                ended(isGreeted ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
+                enqueueClose(isOpenReceived ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             } finally {
-                isEnded = true;
+                isReaderDone = true;
             }
         }
 
         private void write(final DataOutputStream out) {
             try {
-                out.writeInt(HELLO);
-                for (byte[] message = next(out); message != LAST; message = next(out)) {
+                out.writeInt(OPEN_MARKER);
+                for (byte[] message = takeNext(out); message != CLOSE_SENTINEL; message = takeNext(out)) {
                     out.writeInt(message.length);
-                    for (int at = 0; at < message.length; at += PIECE_BYTES) {
-                        out.write(message, at, Math.min(PIECE_BYTES, message.length - at));
+                    for (int offset = 0; offset < message.length; offset += CHUNK_BYTES) {
+                        out.write(message, offset, Math.min(CHUNK_BYTES, message.length - offset));
                     }
                 }
-                out.writeInt(END);
+                out.writeInt(CLOSE_MARKER);
                 out.close();
-                // Closing the connection would throw away what the peer has not got: it answers with its own end.
+                // Closing now would discard undelivered data, so wait for the peer's close marker.
                 final long startNs = System.nanoTime();
-                while (!isEnded && System.nanoTime() - startNs < CLOSE_MS * 1_000_000L) {
+                while (!isReaderDone && System.nanoTime() - startNs < CLOSE_TIMEOUT_MS * 1_000_000L) {
                     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(200));
                 }
             } catch (final IOException e) {
-                ended(CloseReason.PEER_LOST);
+                enqueueClose(CloseReason.PEER_LOST);
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -223,23 +227,23 @@ final class QuicNode extends CallbackNode {
             }
         }
 
-        /** Waits for the next message. Meanwhile it writes nothing, a few times, so that the library sends what it has forgotten. */
-        private byte[] next(final DataOutputStream out) throws IOException, InterruptedException {
-            for (int waitMs = 1; waitMs <= LONGEST_WAIT_MS; waitMs *= 2) {
+        /** Blocks for the next message. Meanwhile, empty writes with backoff make the library send any stalled data. */
+        private byte[] takeNext(final DataOutputStream out) throws IOException, InterruptedException {
+            for (int waitMs = 1; waitMs <= MAX_WAIT_MS; waitMs *= 2) {
                 final byte[] message = outgoing.poll(waitMs, TimeUnit.MILLISECONDS);
                 if (message != null) {
                     return message;
                 }
-                out.write(LAST);
+                out.write(CLOSE_SENTINEL);
             }
             return outgoing.take();
         }
 
-        void awaitEnd() {
+        void joinThreads() {
             final long startNs = System.nanoTime();
             for (final Thread thread : threads) {
                 try {
-                    thread.join(Math.max(1, 2 * CLOSE_MS - (System.nanoTime() - startNs) / 1_000_000));
+                    thread.join(Math.max(1, 2 * CLOSE_TIMEOUT_MS - (System.nanoTime() - startNs) / 1_000_000));
                 } catch (final InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
@@ -249,7 +253,7 @@ final class QuicNode extends CallbackNode {
 
         @Override
         protected SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
-            if (outgoing.size() >= MOST_QUEUED) {
+            if (outgoing.size() >= MAX_QUEUED_MESSAGES) {
                 return SendStatus.BACK_PRESSURED;
             }
             final byte[] message = new byte[length];
@@ -259,7 +263,7 @@ final class QuicNode extends CallbackNode {
 
         @Override
         protected void disconnect() {
-            outgoing.offer(LAST); // there is always room for it
+            outgoing.offer(CLOSE_SENTINEL); // the queue always has spare capacity for it
         }
 
         @Override
@@ -273,24 +277,24 @@ final class QuicNode extends CallbackNode {
         }
     }
 
-    /** The library's server. */
-    private final class Server implements Listener, ApplicationProtocolConnectionFactory {
+    /** A listener over the library's server connector. */
+    private final class QuicListener implements Listener, ApplicationProtocolConnectionFactory {
         private final AtomicLong accepted = new AtomicLong();
         private final ServerConnector connector;
         private final DatagramSocket socket;
         private final HostPort address;
         private final ConnectionHandler handler;
-        private volatile boolean isAccepting = true; // whoever closes it
+        private volatile boolean isAccepting = true; // written by the closing thread
 
-        Server(final DatagramSocket socket, final ConnectionHandler handler)
+        QuicListener(final DatagramSocket socket, final ConnectionHandler handler)
                 throws IOException, GeneralSecurityException {
             this.address = HostPort.of((InetSocketAddress) socket.getLocalSocketAddress());
             this.handler = handler;
             this.socket = socket;
             final char[] password =
-                    Files.readString(keys.resolve("password")).strip().toCharArray();
+                    Files.readString(keyDirectory.resolve("password")).strip().toCharArray();
             final KeyStore identity = KeyStore.getInstance("PKCS12");
-            try (InputStream in = Files.newInputStream(keys.resolve("identity.p12"))) {
+            try (InputStream in = Files.newInputStream(keyDirectory.resolve("identity.p12"))) {
                 identity.load(in, password);
             }
             connector = ServerConnector.builder()
@@ -298,7 +302,7 @@ final class QuicNode extends CallbackNode {
                     .withLogger(new NullLogger())
                     .withKeyStore(identity, identity.aliases().nextElement(), password)
                     .withConfiguration(ServerConnectionConfig.builder()
-                            .maxIdleTimeout(IDLE_MS)
+                            .maxIdleTimeout(IDLE_TIMEOUT_MS)
                             .maxConnectionBufferSize(WINDOW_BYTES)
                             .maxBidirectionalStreamBufferSize(WINDOW_BYTES)
                             .maxOpenPeerInitiatedBidirectionalStreams(1)
@@ -323,7 +327,7 @@ final class QuicNode extends CallbackNode {
             };
         }
 
-        void end() {
+        void shutdown() {
             connector.close();
             socket.close();
         }
@@ -334,8 +338,8 @@ final class QuicNode extends CallbackNode {
         }
 
         @Override
-        public Driving driving() {
-            return Driving.CALLER;
+        public ThreadingMode threadingMode() {
+            return ThreadingMode.CALLER;
         }
 
         @Override
@@ -345,7 +349,7 @@ final class QuicNode extends CallbackNode {
 
         @Override
         public long rejectedCount() {
-            return 0; // the library keeps it to itself
+            return 0; // the library does not expose this count
         }
 
         @Override

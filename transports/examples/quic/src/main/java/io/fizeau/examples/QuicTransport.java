@@ -2,27 +2,27 @@ package io.fizeau.examples;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.Transport;
-import io.fizeau.transports.keys.KeyFolder;
+import io.fizeau.transports.keys.KeyDirectory;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** QUIC (RFC 9000) by kwik: one stream for each connection. The client does not check the server's certificate. */
+/** QUIC (RFC 9000) over kwik, with one stream per connection. The client does not verify the server's certificate. */
 public final class QuicTransport implements Transport {
     static final int MAX_MESSAGE_BYTES = 64 << 10;
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Found by the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public QuicTransport() {}
 
     @Override
@@ -32,12 +32,12 @@ public final class QuicTransport implements Transport {
 
     @Override
     public String description() {
-        return "QUIC by kwik, a stream for each connection";
+        return "QUIC over kwik, one stream per connection";
     }
 
     @Override
     public List<Option<?>> options() {
-        return List.of(KeyFolder.KEYS);
+        return List.of(KeyDirectory.KEYS);
     }
 
     @Override
@@ -60,13 +60,13 @@ public final class QuicTransport implements Transport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return new DrivingSupport(EnumSet.of(Driving.CALLER), EnumSet.of(Driving.CALLER));
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), EnumSet.of(ThreadingMode.CALLER));
     }
 
     @Override
     public Availability availability(final Settings settings) {
-        return KeyFolder.availability(settings);
+        return KeyDirectory.availability(settings);
     }
 
     @Override
@@ -81,6 +81,6 @@ public final class QuicTransport implements Transport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return new QuicNode(KeyFolder.openOrCreate(settings).path(), context);
+        return new QuicNode(KeyDirectory.openOrCreate(settings).path(), context);
     }
 }

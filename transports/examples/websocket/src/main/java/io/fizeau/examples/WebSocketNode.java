@@ -1,11 +1,12 @@
 package io.fizeau.examples;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.callback.CallbackNode;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -34,12 +35,12 @@ import org.java_websocket.handshake.ServerHandshake;
 import org.java_websocket.protocols.Protocol;
 import org.java_websocket.server.WebSocketServer;
 
-/** The clients and servers of the library, each with threads of its own. */
+/** A node that owns Java-WebSocket clients and servers, each of which runs its own threads. */
 final class WebSocketNode extends CallbackNode {
-    private static final int STOP_MS = 1_000;
+    private static final int STOP_TIMEOUT_MS = 1_000;
 
-    private final Queue<Client> clients = new ConcurrentLinkedQueue<>();
-    private final Queue<Server> servers = new ConcurrentLinkedQueue<>();
+    private final Queue<WebSocketClientAdapter> clients = new ConcurrentLinkedQueue<>();
+    private final Queue<WebSocketServerAdapter> servers = new ConcurrentLinkedQueue<>();
     private final ErrorHandler errors;
 
     WebSocketNode(final ErrorHandler errors) {
@@ -56,13 +57,13 @@ final class WebSocketNode extends CallbackNode {
                 channel.close();
                 throw e;
             }
-            final Server server = new Server(channel, (InetSocketAddress) channel.getLocalAddress(), handler);
+            final WebSocketServerAdapter server = new WebSocketServerAdapter(channel, (InetSocketAddress) channel.getLocalAddress(), handler);
             servers.add(server);
             server.start();
             return server.listener;
         } catch (final IOException e) {
             throw new TransportException(
-                    TransportException.NextStep.RETRY,
+                    NextStep.RETRY,
                     "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                     e);
         }
@@ -70,7 +71,7 @@ final class WebSocketNode extends CallbackNode {
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final Client client = new Client(hostPort(address), handler);
+        final WebSocketClientAdapter client = new WebSocketClientAdapter(hostPort(address), handler);
         clients.add(client);
         client.connect();
         return add(client.connection);
@@ -79,11 +80,11 @@ final class WebSocketNode extends CallbackNode {
     @Override
     protected void closeLibrary() {
         try {
-            for (final Client client : clients) {
-                client.end();
+            for (final WebSocketClientAdapter client : clients) {
+                client.awaitClosed();
             }
-            for (final Server server : servers) {
-                server.stop(STOP_MS);
+            for (final WebSocketServerAdapter server : servers) {
+                server.stop(STOP_TIMEOUT_MS);
                 server.listener.close();
             }
         } catch (final InterruptedException e) {
@@ -102,36 +103,36 @@ final class WebSocketNode extends CallbackNode {
         return new Draft_6455(List.of(), List.of(new Protocol("")), WebSocketTransport.MAX_MESSAGE_BYTES);
     }
 
-    private static byte[] bytes(final ByteBuffer message) {
+    private static byte[] toByteArray(final ByteBuffer message) {
         final byte[] bytes = new byte[message.remaining()];
         message.get(bytes);
         return bytes;
     }
 
-    /** One end of a web socket. */
+    /** A connection over one WebSocket. */
     private static final class WebSocketConnection extends CallbackConnection {
-        /** Messages that the library's thread has not written yet. */
-        private static final int MOST_QUEUED = 64;
+        /** The max number of messages in the library's send queue. */
+        private static final int MAX_QUEUED_MESSAGES = 64;
 
         private final WebSocketImpl socket;
-        private final WebSocketListener library;
+        private final WebSocketListener socketListener;
         private final Address peer;
 
         WebSocketConnection(
                 final WebSocket socket,
-                final WebSocketListener library,
+                final WebSocketListener socketListener,
                 final Address peer,
                 final ConnectionHandler handler,
                 final ErrorHandler errors) {
             super(handler, errors);
             this.socket = (WebSocketImpl) socket;
-            this.library = library;
+            this.socketListener = socketListener;
             this.peer = peer;
         }
 
         @Override
         protected SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
-            if (socket.outQueue.size() >= MOST_QUEUED) {
+            if (socket.outQueue.size() >= MAX_QUEUED_MESSAGES) {
                 return SendStatus.BACK_PRESSURED;
             }
             final byte[] message = new byte[length];
@@ -140,18 +141,18 @@ final class WebSocketNode extends CallbackNode {
                 socket.send(message);
                 return SendStatus.ACCEPTED;
             } catch (final WebsocketNotConnectedException e) {
-                return SendStatus.CLOSED; // the library knows it before the handler does
+                return SendStatus.CLOSED; // the library detects the close before the handler does
             }
         }
 
         /**
-         * The server of Java-WebSocket 1.6.0 forgets now and then to write what was sent while it had just written all the rest: so it is
-         * reminded.
+         * Requests a write if messages are queued. The server of Java-WebSocket 1.6.0 sometimes misses a message that
+         * is queued just as it finishes writing.
          */
         @Override
         protected void onPoll() {
             if (!socket.outQueue.isEmpty()) {
-                library.onWriteDemand(socket);
+                socketListener.onWriteDemand(socket);
             }
         }
 
@@ -171,12 +172,12 @@ final class WebSocketNode extends CallbackNode {
         }
     }
 
-    /** The library's client: one connection, a thread that reads and one that writes. */
-    private final class Client extends WebSocketClient {
+    /** The library's client, which has one connection, a reader thread and a writer thread. */
+    private final class WebSocketClientAdapter extends WebSocketClient {
         private final WebSocketConnection connection;
-        private volatile boolean isOpened; // the reading thread
+        private volatile boolean isOpened; // written by the reader thread
 
-        Client(final HostPort address, final ConnectionHandler handler) {
+        WebSocketClientAdapter(final HostPort address, final ConnectionHandler handler) {
             super(URI.create("ws://" + address.text() + "/"), protocol());
             setDaemon(true);
             setTcpNoDelay(true);
@@ -187,34 +188,34 @@ final class WebSocketNode extends CallbackNode {
         @Override
         public void onOpen(final ServerHandshake handshake) {
             isOpened = true;
-            connection.opened();
+            connection.enqueueOpen();
         }
 
         @Override
         public void onMessage(final ByteBuffer message) {
-            connection.received(bytes(message));
+            connection.enqueueMessage(toByteArray(message));
         }
 
         @Override
         public void onMessage(final String message) {
-            connection.ended(CloseReason.PROTOCOL_ERROR); // this transport sends no text
+            connection.enqueueClose(CloseReason.PROTOCOL_ERROR); // this transport sends no text
         }
 
         @Override
         public void onClose(final int code, final String reason, final boolean isRemote) {
-            connection.ended(isOpened ? CloseReason.PEER_CLOSED : CloseReason.UNREACHABLE);
+            connection.enqueueClose(isOpened ? CloseReason.PEER_CLOSED : CloseReason.UNREACHABLE);
             clients.remove(this);
         }
 
         @Override
         public void onError(final Exception error) {
-            // The library closes the connection, and says so.
+            // The library closes the connection and calls onClose.
         }
 
-        /** Waits until what was sent has left, but not for a peer that does not read. */
-        void end() throws InterruptedException {
+        /** Waits for the graceful close, and closes forcibly after a timeout. */
+        void awaitClosed() throws InterruptedException {
             final long startNs = System.nanoTime();
-            while (!isClosed() && System.nanoTime() - startNs < STOP_MS * 1_000_000L) {
+            while (!isClosed() && System.nanoTime() - startNs < STOP_TIMEOUT_MS * 1_000_000L) {
                 Thread.sleep(1);
             }
             if (!isClosed()) {
@@ -223,15 +224,15 @@ final class WebSocketNode extends CallbackNode {
         }
     }
 
-    /** The library's server: a thread for all sockets, and some that decode. */
-    private final class Server extends WebSocketServer {
+    /** The library's server, which has one selector thread and several decoder threads. */
+    private final class WebSocketServerAdapter extends WebSocketServer {
         private final AtomicLong accepted = new AtomicLong();
         private final ServerSocketChannel channel;
         private final InetSocketAddress address;
         private final ConnectionHandler handler;
         private final Listener listener = new ServerListener();
 
-        Server(final ServerSocketChannel channel, final InetSocketAddress address, final ConnectionHandler handler) {
+        WebSocketServerAdapter(final ServerSocketChannel channel, final InetSocketAddress address, final ConnectionHandler handler) {
             super(channel);
             this.channel = channel;
             this.address = address;
@@ -243,7 +244,7 @@ final class WebSocketNode extends CallbackNode {
 
         @Override
         public void onStart() {
-            // It listens already.
+            // The channel is already bound.
         }
 
         @Override
@@ -252,38 +253,41 @@ final class WebSocketNode extends CallbackNode {
                     socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, errors);
             socket.setAttachment(connection);
             accepted.incrementAndGet();
-            connection.opened();
+            connection.enqueueOpen();
             add(connection);
         }
 
         @Override
         public void onMessage(final WebSocket socket, final ByteBuffer message) {
             final WebSocketConnection connection = socket.getAttachment();
-            connection.received(bytes(message));
+            connection.enqueueMessage(toByteArray(message));
         }
 
         @Override
         public void onMessage(final WebSocket socket, final String message) {
             final WebSocketConnection connection = socket.getAttachment();
-            connection.ended(CloseReason.PROTOCOL_ERROR); // this transport sends no text
+            connection.enqueueClose(CloseReason.PROTOCOL_ERROR); // this transport sends no text
         }
 
         @Override
         public void onClose(final WebSocket socket, final int code, final String reason, final boolean isRemote) {
             final WebSocketConnection connection = socket.getAttachment();
             if (connection != null) {
-                connection.ended(CloseReason.PEER_CLOSED);
+                connection.enqueueClose(CloseReason.PEER_CLOSED);
             }
         }
 
         @Override
         public void onError(final WebSocket socket, final Exception error) {
             if (socket == null) {
-                errors.onError(error); // of the server itself; else the library closes the connection, and says so
+                errors.onError(error); // a server error; connection errors lead to onClose
             }
         }
 
-        /** The library would close its connections, too; so the socket that listens is our own. */
+        /**
+         * A listener that closes only the server channel. Stopping the library's server would also close its
+         * connections.
+         */
         private final class ServerListener implements Listener {
             @Override
             public Address address() {
@@ -291,8 +295,8 @@ final class WebSocketNode extends CallbackNode {
             }
 
             @Override
-            public Driving driving() {
-                return Driving.CALLER;
+            public ThreadingMode threadingMode() {
+                return ThreadingMode.CALLER;
             }
 
             @Override

@@ -2,9 +2,9 @@ package io.fizeau.examples;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -14,14 +14,14 @@ import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * WebSockets (RFC 6455) by Java-WebSocket. The library cannot be kept from reading, so nothing is promised for a peer that does not take its
- * messages.
+ * WebSocket (RFC 6455) over Java-WebSocket. The library cannot pause reading, so the transport does not guarantee flow
+ * control.
  */
 public final class WebSocketTransport implements Transport {
     static final int MAX_MESSAGE_BYTES = 1 << 20;
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Found by the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public WebSocketTransport() {}
 
     @Override
@@ -31,7 +31,7 @@ public final class WebSocketTransport implements Transport {
 
     @Override
     public String description() {
-        return "WebSockets by Java-WebSocket, without TLS";
+        return "WebSocket over Java-WebSocket, without TLS";
     }
 
     @Override
@@ -52,8 +52,8 @@ public final class WebSocketTransport implements Transport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return new DrivingSupport(EnumSet.of(Driving.CALLER), EnumSet.of(Driving.CALLER));
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), EnumSet.of(ThreadingMode.CALLER));
     }
 
     @Override

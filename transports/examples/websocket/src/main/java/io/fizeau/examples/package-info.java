@@ -1,4 +1,4 @@
-/** A transport over a library that Fizeau does not have. */
+/** An example plug-in that adapts Java-WebSocket. */
 @NullMarked
 package io.fizeau.examples;
 

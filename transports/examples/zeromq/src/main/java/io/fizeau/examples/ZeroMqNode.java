@@ -1,11 +1,12 @@
 package io.fizeau.examples;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.callback.CallbackConnection;
 import io.fizeau.core.callback.CallbackNode;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -26,47 +27,47 @@ import org.zeromq.ZMQ;
 import org.zeromq.ZMQException;
 
 /**
- * The library receives on threads of its own, and keeps messages until they are asked for. This node asks for as many as its handlers take, and
- * for some more, because the library only tells that a peer has left when all of its messages were taken. A socket may be used by one thread at a
- * time: hence the lock on the library.
+ * A ZeroMQ node. The library receives on its own threads and queues messages until they are read. This node reads ahead
+ * of its handlers, because the library reports a peer's departure only after all of its messages have been read. ZeroMQ
+ * sockets are not thread-safe, so all access synchronizes on the context.
  */
 final class ZeroMqNode extends CallbackNode {
     private static final int LINGER_MS = 2_000;
 
-    /** JeroMQ 0.6.0 stalls now and then while it connects, and by default tries again only after 30 s. */
-    private static final int HANDSHAKE_MS = 200;
+    /** JeroMQ 0.6.0 occasionally stalls while connecting, and by default retries only after 30 s. */
+    private static final int HANDSHAKE_TIMEOUT_MS = 200;
 
-    /** More than the library keeps for one connection: a thousand messages at each end. */
-    private static final int MOST_QUEUED = 4_096;
+    /** More than the library queues per connection, which is 1,000 messages on each side. */
+    private static final int MAX_QUEUED_MESSAGES = 4_096;
 
-    private final ZContext library = new ZContext();
-    private final List<Router> routers = new ArrayList<>(); // under the lock
+    private final ZContext zmqContext = new ZContext();
+    private final List<Router> routers = new ArrayList<>(); // guarded by zmqContext
     private final ErrorHandler errors;
 
     ZeroMqNode(final ErrorHandler errors) {
         this.errors = errors;
-        library.setLinger(LINGER_MS);
+        zmqContext.setLinger(LINGER_MS);
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final HostPort wanted = hostPort(address);
-        synchronized (library) {
-            final ZMQ.Socket socket = library.createSocket(SocketType.ROUTER);
-            // Else a message to a peer whose queue is full would be lost without a word.
+        final HostPort requested = hostPort(address);
+        synchronized (zmqContext) {
+            final ZMQ.Socket socket = zmqContext.createSocket(SocketType.ROUTER);
+            // Otherwise the socket silently drops messages to a peer whose queue is full.
             socket.setRouterMandatory(true);
             try {
-                socket.bind("tcp://" + wanted.host() + ':' + (wanted.port() == 0 ? "*" : wanted.port()));
+                socket.bind("tcp://" + requested.host() + ':' + (requested.port() == 0 ? "*" : requested.port()));
             } catch (final ZMQException e) {
                 socket.close();
                 throw new TransportException(
-                        TransportException.NextStep.RETRY,
+                        NextStep.RETRY,
                         "cannot listen on " + address.text() + ": " + e.getMessage() + "; choose another port, or 0",
                         e);
             }
             final String endpoint = socket.getLastEndpoint();
             final int port = Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
-            final Router router = new Router(socket, new HostPort(wanted.host(), port), handler);
+            final Router router = new Router(socket, new HostPort(requested.host(), port), handler);
             routers.add(router);
             return router;
         }
@@ -75,20 +76,20 @@ final class ZeroMqNode extends CallbackNode {
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final ZeroMqConnection connection;
-        synchronized (library) {
-            final ZMQ.Socket socket = library.createSocket(SocketType.DEALER);
-            socket.setHandshakeIvl(HANDSHAKE_MS);
+        synchronized (zmqContext) {
+            final ZMQ.Socket socket = zmqContext.createSocket(SocketType.DEALER);
+            socket.setHandshakeIvl(HANDSHAKE_TIMEOUT_MS);
             socket.setLinger(LINGER_MS);
             socket.connect("tcp://" + hostPort(address).text());
             connection = new ZeroMqConnection(socket, null, address, handler);
         }
-        connection.opened(); // whether a peer is there, the library does not tell
+        connection.enqueueOpen(); // the library does not report whether the peer is reachable
         return add(connection);
     }
 
     @Override
     protected void onPoll() {
-        synchronized (library) {
+        synchronized (zmqContext) {
             for (int i = 0; i < routers.size(); i++) {
                 routers.get(i).receive();
             }
@@ -97,9 +98,9 @@ final class ZeroMqNode extends CallbackNode {
 
     @Override
     protected void closeLibrary() {
-        synchronized (library) {
+        synchronized (zmqContext) {
             routers.clear();
-            library.close();
+            zmqContext.close();
         }
     }
 
@@ -110,14 +111,14 @@ final class ZeroMqNode extends CallbackNode {
         throw TransportException.badRequest("zeromq needs host:port, not " + address.text());
     }
 
-    /** The socket of all connections to one listener: the library puts the sender's identity before each message. */
+    /** A listener whose connections share one ROUTER socket, which prefixes each message with the sender's identity. */
     private final class Router implements Listener {
-        private final Map<ByteBuffer, ZeroMqConnection> connections = new HashMap<>(); // under the lock
+        private final Map<ByteBuffer, ZeroMqConnection> connections = new HashMap<>(); // guarded by zmqContext
         private final ZMQ.Socket socket;
         private final HostPort address;
         private final ConnectionHandler handler;
-        private volatile boolean isAccepting = true; // whoever closes it
-        private volatile long accepted; // under the lock
+        private volatile boolean isAccepting = true; // written by the closing thread
+        private volatile long accepted; // guarded by zmqContext
 
         Router(final ZMQ.Socket socket, final HostPort address, final ConnectionHandler handler) {
             this.socket = socket;
@@ -130,7 +131,7 @@ final class ZeroMqNode extends CallbackNode {
             for (final ZeroMqConnection connection : connections.values()) {
                 queued += connection.state() == ConnectionState.CLOSED ? 0 : connection.queuedMessages();
             }
-            while (queued < MOST_QUEUED) {
+            while (queued < MAX_QUEUED_MESSAGES) {
                 final byte[] identity = socket.recv(ZMQ.DONTWAIT);
                 if (identity == null) {
                     return;
@@ -142,11 +143,11 @@ final class ZeroMqNode extends CallbackNode {
                     connection = new ZeroMqConnection(socket, identity, address, handler);
                     connections.put(key, connection);
                     accepted = connections.size();
-                    connection.opened();
+                    connection.enqueueOpen();
                     add(connection);
                 }
                 if (connection != null && message != null) {
-                    connection.received(message);
+                    connection.enqueueMessage(message);
                     queued++;
                 }
             }
@@ -163,8 +164,8 @@ final class ZeroMqNode extends CallbackNode {
         }
 
         @Override
-        public Driving driving() {
-            return Driving.CALLER;
+        public ThreadingMode threadingMode() {
+            return ThreadingMode.CALLER;
         }
 
         @Override
@@ -174,11 +175,11 @@ final class ZeroMqNode extends CallbackNode {
 
         @Override
         public long rejectedCount() {
-            return 0; // the library keeps it to itself
+            return 0; // the library does not expose this count
         }
     }
 
-    /** One end: a DEALER, or an identity at a ROUTER. */
+    /** A connection: a DEALER socket on the client, or one identity of a ROUTER socket on the server. */
     private final class ZeroMqConnection extends CallbackConnection {
         private final ZMQ.Socket socket;
         private final byte @Nullable [] identity;
@@ -198,16 +199,16 @@ final class ZeroMqNode extends CallbackNode {
         @Override
         protected void onPoll() {
             if (identity != null) {
-                ZeroMqNode.this.onPoll(); // all connections to a listener have one socket
+                ZeroMqNode.this.onPoll(); // a listener's connections share one socket
                 return;
             }
-            synchronized (library) {
-                while (queuedMessages() < MOST_QUEUED && state() != ConnectionState.CLOSED) {
+            synchronized (zmqContext) {
+                while (queuedMessages() < MAX_QUEUED_MESSAGES && state() != ConnectionState.CLOSED) {
                     final byte[] message = socket.recv(ZMQ.DONTWAIT);
                     if (message == null) {
                         return;
                     }
-                    received(message);
+                    enqueueMessage(message);
                 }
             }
         }
@@ -216,7 +217,7 @@ final class ZeroMqNode extends CallbackNode {
         protected SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
             final byte[] message = new byte[length];
             buffer.getBytes(offset, message);
-            synchronized (library) {
+            synchronized (zmqContext) {
                 try {
                     if ((identity == null || socket.send(identity, ZMQ.DONTWAIT | ZMQ.SNDMORE))
                             && socket.send(message, ZMQ.DONTWAIT)) {
@@ -226,20 +227,20 @@ final class ZeroMqNode extends CallbackNode {
                         return SendStatus.BACK_PRESSURED;
                     }
                 } catch (final ZMQException e) {
-                    // The library returns this error, and now and then it throws it.
+                    // The library usually returns this error, but sometimes throws it.
                     if (e.getErrorCode() != ZMQ.Error.EHOSTUNREACH.getCode()) {
                         throw e;
                     }
                 }
             }
-            ended(CloseReason.PEER_LOST); // the router does not know the peer any more
+            enqueueClose(CloseReason.PEER_LOST); // the router no longer has a route to the peer
             return SendStatus.CLOSED;
         }
 
         @Override
         protected void disconnect() {
             if (identity == null) {
-                synchronized (library) {
+                synchronized (zmqContext) {
                     socket.close();
                 }
             }

@@ -2,9 +2,9 @@ package io.fizeau.examples;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.DrivingSupport;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -13,13 +13,13 @@ import io.fizeau.core.transport.Transport;
 import java.util.EnumSet;
 
 /**
- * ZeroMQ by JeroMQ: a ROUTER that listens, and a DEALER for each connection. ZeroMQ hides whether a peer is there, so the transport does not
- * promise to be connected.
+ * ZeroMQ over JeroMQ, with a ROUTER socket per listener and a DEALER socket per client connection. ZeroMQ hides the
+ * connection state, so the transport does not declare {@link Guarantee#CONNECTED}.
  */
 public final class ZeroMqTransport implements Transport {
     static final int MAX_MESSAGE_BYTES = 1 << 20;
 
-    /** Found by the service loader. */
+    /** Creates the transport. Called by the service loader. */
     public ZeroMqTransport() {}
 
     @Override
@@ -29,7 +29,7 @@ public final class ZeroMqTransport implements Transport {
 
     @Override
     public String description() {
-        return "ZeroMQ over TCP by JeroMQ: DEALER and ROUTER";
+        return "ZeroMQ over TCP with JeroMQ: DEALER and ROUTER";
     }
 
     @Override
@@ -48,8 +48,8 @@ public final class ZeroMqTransport implements Transport {
     }
 
     @Override
-    public DrivingSupport driving(final Settings settings) {
-        return new DrivingSupport(EnumSet.of(Driving.CALLER), EnumSet.of(Driving.CALLER));
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return new ThreadingSupport(EnumSet.of(ThreadingMode.CALLER), EnumSet.of(ThreadingMode.CALLER));
     }
 
     @Override

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What can be chosen about {@link StopAndWait} and {@link GoBackN}.
+ * Options of {@link StopAndWait} and {@link GoBackN}.
  *
- * @param rtoMinNs the least retransmission time-out. RFC 6298 rule 2.4 asks for 1 s, for the Internet.
- * @param rtoMaxNs the greatest, at which its doubling ends. RFC 6298 rule 2.5 allows a limit of 60 s or more.
+ * @param rtoMinNs the min retransmission timeout (RTO). RFC 6298 rule 2.4 recommends 1 s for the Internet.
+ * @param rtoMaxNs the max RTO, which caps the exponential backoff. RFC 6298 rule 2.5 allows a cap of 60 s or more.
  */
 public record CumulativeOptions(long rtoMinNs, long rtoMaxNs) {
     private static final Option<Duration> RTO_MIN = Option.duration(
@@ -20,23 +20,23 @@ public record CumulativeOptions(long rtoMinNs, long rtoMaxNs) {
             Duration.ofMillis(10),
             Duration.ofNanos(100_000),
             Duration.ofSeconds(10),
-            "the shortest retransmission time-out");
+            "min retransmission timeout (RTO)");
     private static final Option<Duration> RTO_MAX = Option.duration(
             "rtoMax",
             Duration.ofSeconds(1),
             Duration.ofMillis(1),
             Duration.ofSeconds(60),
-            "the longest, however often it is doubled; at least rtoMin");
-    private static final long GREATEST_NS = TimeUnit.SECONDS.toNanos(120);
+            "max RTO after exponential backoff; at least rtoMin");
+    private static final long MAX_RTO_NS = TimeUnit.SECONDS.toNanos(120);
 
     /**
-     * Checks them.
+     * Validates the options.
      *
-     * @throws TransportException if one is out of range.
+     * @throws TransportException if a value is out of range.
      */
     public CumulativeOptions {
-        TransportException.requireWithin("rtoMinNs", rtoMinNs, 1, GREATEST_NS);
-        TransportException.requireWithin("rtoMaxNs", rtoMaxNs, rtoMinNs, GREATEST_NS);
+        TransportException.requireWithin("rtoMinNs", rtoMinNs, 1, MAX_RTO_NS);
+        TransportException.requireWithin("rtoMaxNs", rtoMaxNs, rtoMinNs, MAX_RTO_NS);
     }
 
     static Option<?>[] all() {
@@ -48,7 +48,7 @@ public record CumulativeOptions(long rtoMinNs, long rtoMaxNs) {
                 settings.get(RTO_MIN).toNanos(), settings.get(RTO_MAX).toNanos());
     }
 
-    /** The defaults of the options. */
+    /** Returns the default options. */
     public static CumulativeOptions defaults() {
         return new CumulativeOptions(
                 RTO_MIN.defaultValue().toNanos(), RTO_MAX.defaultValue().toNanos());

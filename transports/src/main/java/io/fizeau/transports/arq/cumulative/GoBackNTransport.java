@@ -2,88 +2,87 @@ package io.fizeau.transports.arq.cumulative;
 
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.datagram.node.DatagramTransport;
-import io.fizeau.transports.datagram.session.MechanismKind;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 
-/** {@code arq-go-back-n}: a window, and all from the first loss on again. */
+/** {@code arq-go-back-n}: sliding window that retransmits everything from the first lost segment. */
 public final class GoBackNTransport extends DatagramTransport {
     /** For the service loader. */
     public GoBackNTransport() {
         super(
                 "arq-go-back-n",
-                "UDP with a window and cumulative ACKs; a time-out sends all again from the first loss on",
+                "UDP with go-back-N: sliding window, cumulative ACKs, the whole window is retransmitted on timeout",
                 CumulativeOptions.all());
     }
 
     @Override
-    protected MechanismKind kind(final Settings settings) {
+    protected ReliabilityProtocolFactory protocolFactory(final Settings settings) {
         return new GoBackN(CumulativeOptions.of(settings));
     }
 
     /**
-     * Go-back-N: a window of pieces on the way; the receiver takes the one that is due and discards all others, and the sender, when the
-     * oldest one is not acknowledged in time, sends it and all behind it again (Bertsekas and Gallager, <em>Data Networks</em>, section
-     * 2.4.2). The receiver needs no memory for pieces out of order, and pays with the link.
-     *
+     * Go-back-N ARQ (Bertsekas and Gallager, <em>Data Networks</em>, section 2.4.2). The sender keeps a window of
+     * segments in flight. The receiver accepts only the next expected segment and discards all others. When the oldest
+     * segment times out, the sender retransmits it and all later ones. The receiver needs no reorder buffer, at the
+     * cost of bandwidth.
      * <table>
-     * <caption>DATA, type 16: a piece, and what its sender has of the other direction</caption>
-     * <tr><th>at</th><th>bytes</th><th>what</th></tr>
-     * <tr><td>16</td><td>4</td><td>acknowledgement: the first piece that has not come; all before it have (lower 32 bits, like all
-     * numbers)</td></tr> <tr><td>20</td><td>4</td><td>credit: the first piece for which there is no room</td></tr>
-     * <tr><td>24</td><td>2</td><td>how many sendings were not needed, modulo 65 536</td></tr> <tr><td>26</td><td>4</td><td>with flag 1: the
-     * number of the latest sending that came</td></tr> <tr><td>30</td><td>2</td><td>bytes of payload, at least 1</td></tr>
-     * <tr><td>32</td><td>4</td><td>the piece's number</td></tr> <tr><td>36</td><td>4</td><td>the number of this sending, one more each
-     * time</td></tr> <tr><td>40</td><td></td><td>payload</td></tr>
+     * <caption>DATA, type 16: a segment with a piggybacked ACK</caption>
+     * <tr><th>offset</th><th>bytes</th><th>field</th></tr>
+     * <tr><td>16</td><td>4</td><td>cumulative ACK: the next expected segment (low 32 bits, like all numbers)</td></tr>
+     * <tr><td>20</td><td>4</td><td>credit: the first segment beyond the receive window</td></tr>
+     * <tr><td>24</td><td>2</td><td>count of spurious retransmissions, modulo 65536</td></tr>
+     * <tr><td>26</td><td>4</td><td>with flag 1: echo of the latest transmission ID received</td></tr>
+     * <tr><td>30</td><td>2</td><td>payload length, at least 1</td></tr>
+     * <tr><td>32</td><td>4</td><td>sequence number</td></tr>
+     * <tr><td>36</td><td>4</td><td>transmission ID, incremented for each transmission</td></tr>
+     * <tr><td>40</td><td></td><td>payload</td></tr>
      * </table>
-     *
      * <table>
-     * <caption>ACKNOWLEDGEMENT, type 17, and PROBE, type 18, which asks for one</caption>
-     * <tr><th>at</th><th>bytes</th><th>what</th></tr>
-     * <tr><td>16</td><td>4</td><td>acknowledgement</td></tr>
+     * <caption>ACK, type 17, and PROBE, type 18, which also elicits an ACK</caption>
+     * <tr><th>offset</th><th>bytes</th><th>field</th></tr>
+     * <tr><td>16</td><td>4</td><td>cumulative ACK</td></tr>
      * <tr><td>20</td><td>4</td><td>credit</td></tr>
-     * <tr><td>24</td><td>2</td><td>how many sendings were not needed, modulo 65 536</td></tr>
-     * <tr><td>26</td><td>4</td><td>with flag 1: the number of the latest sending that came</td></tr>
+     * <tr><td>24</td><td>2</td><td>count of spurious retransmissions, modulo 65536</td></tr>
+     * <tr><td>26</td><td>4</td><td>with flag 1: echo of the latest transmission ID received</td></tr>
      * </table>
      *
-     * <p>Each piece that comes, due or not, is acknowledged at once, on a piece that leaves before the receiver rests or else by a datagram
-     * of its own; pieces that come together share one. The timer runs from the last sending of the oldest unacknowledged piece. The
-     * time-out is of RFC 6298, within the limits of {@link CumulativeOptions}, with a granularity of 1 ms, so that a round trip that grows
-     * by more at once is taken for a loss. An acknowledgement names the sending that it answers. So the sample of a repeated piece is right
-     * as well, but it counts only if it shows that the time-out is too short. The time-out is doubled each time it passes, and stays
-     * so until there is a valid RTT sample (Karn's algorithm).
-     * What is sent again is spread over a round trip. While the credit is closed, the same timer sends
-     * probes. There is no congestion control: the window is sent however much of it is lost.
+     * <p>Every segment, in order or not, is acknowledged immediately: piggybacked if data is sent before the receiver
+     * goes idle, otherwise in a standalone ACK. Segments that arrive together share one ACK.
      *
-     * <p>With p the loss of pieces and m the pieces that a loss costs, it makes use of {@code (1 - p) / (1 - p + m p)} of the link. The
-     * textbook has m = 1 + 2 a, a being the propagation delay over the sending time of a piece; with a timer that fires while a piece is
-     * leaving it is 2 + 2 a. A single message that is lost is there after the time-out and one way. Immutable, thread-safe.
+     * <p>The retransmission timer runs from the last transmission of the oldest unacknowledged segment. The RTO follows
+     * RFC 6298, within the limits of {@link CumulativeOptions} and with a granularity of 1 ms, so a larger sudden RTT
+     * increase is mistaken for loss. An ACK echoes the transmission ID, so the RTT sample of a retransmitted segment is
+     * unambiguous, but it is used only if it shows that the RTO is too short. The RTO doubles on each expiry and stays
+     * backed off until there is a valid RTT sample (Karn's algorithm). Retransmissions are paced over one RTT. While
+     * the receive window is closed, the same timer sends zero-window probes. There is no congestion control.
      *
-     * @param options what can be chosen.
+     * <p>With segment loss rate p and m segments retransmitted per loss, link utilization is
+     * {@code (1 - p) / (1 - p + m p)}. The textbook has m = 1 + 2a, where a is the propagation delay divided by the
+     * transmission time of a segment; a timer that fires during a transmission gives m = 2 + 2a. A single lost message
+     * arrives after one RTO plus the one-way delay. Immutable and thread-safe.
+     *
+     * @param options the protocol options.
      */
-    public record GoBackN(CumulativeOptions options) implements MechanismKind {
-        /**
-         * With the default options.
-         *
-         * @return the kind.
-         */
+    public record GoBackN(CumulativeOptions options) implements ReliabilityProtocolFactory {
+        /** Returns the protocol with the default options. */
         public static GoBackN withDefaults() {
             return new GoBackN(CumulativeOptions.defaults());
         }
 
         @Override
-        public byte protocol() {
+        public byte protocolId() {
             return 3;
         }
 
         @Override
         public int overheadBytes() {
-            return CumulativeMachine.OVERHEAD_BYTES;
+            return CumulativeProtocol.OVERHEAD_BYTES;
         }
 
         @Override
-        public ReliabilityProtocol create(final MechanismContext context) {
-            return CumulativeMachine.create(context, context.settings().windowDatagrams(), options);
+        public ReliabilityProtocol create(final ProtocolEnvironment context) {
+            return CumulativeProtocol.create(context, context.settings().windowDatagrams(), options);
         }
     }
 }

@@ -3,22 +3,22 @@ package io.fizeau.transports.arq.cumulative;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
 import io.fizeau.transports.datagram.node.DatagramTransport;
-import io.fizeau.transports.datagram.session.MechanismKind;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 
-/** {@code arq-stop-and-wait}: one datagram on the way. */
+/** {@code arq-stop-and-wait}: one datagram in flight. */
 public final class StopAndWaitTransport extends DatagramTransport {
     /** For the service loader. */
     public StopAndWaitTransport() {
         super(
                 "arq-stop-and-wait",
-                "UDP with one datagram on the way, acknowledged, or sent again after a time-out",
+                "UDP with stop-and-wait: one datagram in flight, retransmitted on timeout",
                 CumulativeOptions.all());
     }
 
     @Override
-    protected MechanismKind kind(final Settings settings) {
+    protected ReliabilityProtocolFactory protocolFactory(final Settings settings) {
         return new StopAndWait(CumulativeOptions.of(settings));
     }
 
@@ -28,39 +28,35 @@ public final class StopAndWaitTransport extends DatagramTransport {
     }
 
     /**
-     * Stop-and-wait: one piece on the way, and the next one when it is acknowledged (Bertsekas and Gallager, <em>Data Networks</em>,
-     * section 2.4.1). It is {@link GoBackN} with a window of one, with the same datagrams; numbers of 32 bits stand in for the alternating
-     * bit, since this network may keep a datagram back for longer than a round trip.
+     * Stop-and-wait ARQ (Bertsekas and Gallager, <em>Data Networks</em>, section 2.4.1): {@link GoBackN} with a window
+     * of one segment and the same wire format. It uses 32-bit sequence numbers instead of an alternating bit, because
+     * the network may delay a datagram for longer than one RTT.
      *
-     * <p>With a the propagation delay and one the sending time of a piece, and P the probability that the piece or its acknowledgement is
-     * lost, it makes use of {@code (1 - P) / (1 + 2 a)} of the link, when the time-out is as long as the round trip. A loss costs the
-     * time-out, which is of RFC 6298, and one way. Immutable, thread-safe.
+     * <p>If the RTO equals the RTT, link utilization is {@code (1 - P) / (1 + 2 a)}, where a is the propagation delay
+     * divided by the transmission time of a segment and P is the probability that the segment or its ACK is lost. A
+     * lost segment arrives after one RTO (RFC 6298) plus the one-way delay. Immutable and thread-safe.
      *
-     * @param options what can be chosen.
+     * @param options the protocol options.
      */
-    public record StopAndWait(CumulativeOptions options) implements MechanismKind {
-        /**
-         * With the default options.
-         *
-         * @return the kind.
-         */
+    public record StopAndWait(CumulativeOptions options) implements ReliabilityProtocolFactory {
+        /** Returns the protocol with the default options. */
         public static StopAndWait withDefaults() {
             return new StopAndWait(CumulativeOptions.defaults());
         }
 
         @Override
-        public byte protocol() {
+        public byte protocolId() {
             return 2;
         }
 
         @Override
         public int overheadBytes() {
-            return CumulativeMachine.OVERHEAD_BYTES;
+            return CumulativeProtocol.OVERHEAD_BYTES;
         }
 
         @Override
-        public ReliabilityProtocol create(final MechanismContext context) {
-            return CumulativeMachine.create(context, 1, options);
+        public ReliabilityProtocol create(final ProtocolEnvironment context) {
+            return CumulativeProtocol.create(context, 1, options);
         }
     }
 }

@@ -6,30 +6,34 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A systematic erasure code: data datagrams go out as they are, repair datagrams after them, and of k data and m repair datagrams any k
- * give back all the data. A block may be closed early, with fewer data than the most: the others then count as zeros.
+ * A systematic erasure code. Data datagrams are sent unchanged, followed by repair datagrams; any k of the k data and m
+ * repair datagrams recover all data. A block may be closed early, in which case the unused data datagrams count as
+ * zeros.
  *
- * <p>The factor of data j in repair row i is {@code (255 + j) / ((255 - i) + j)} in GF(2^8), where plus and minus of the elements 255 and j
- * are exclusive or, and 255 - i is an ordinary difference. That is the Cauchy matrix {@code 1 / (x_i + y_j)} of x_i = 255 - i and
- * y_j = j, each column scaled so that row 0 is all ones: row 0 is the plain exclusive or. Every square part of a Cauchy matrix is
- * invertible, and scaling a column keeps that. Source: Bloemer and others, <em>An XOR-based erasure-resilient coding scheme</em>, ICSI
- * TR-95-048, 1995. A factor does not depend on the sizes of the code.
+ * <p>The coefficient of data datagram j in repair row i is {@code (255 ^ j) / ((255 - i) ^ j)} in GF(2^8). This is the
+ * Cauchy matrix {@code 1 / (x_i + y_j)} with x_i = 255 - i and y_j = j, with each column scaled so that row 0 is all
+ * ones (plain XOR parity). Every square submatrix of a Cauchy matrix is invertible, and column scaling preserves that.
+ * Source: Bloemer et al., <em>An XOR-based erasure-resilient coding scheme</em>, ICSI TR-95-048, 1995. The coefficients
+ * do not depend on k or m.
  *
- * <p>Datagrams may differ in length: what is shorter counts as followed by zeros. A recovered datagram comes back with those zeros, so
- * its length has to be part of what is coded: {@link #LENGTH_BYTES} before it. For a datagram of 5 bytes at offset 100,
+ * <p>Shorter datagrams are implicitly zero-padded. A recovered datagram includes the padding, so a length prefix of
+ * {@link #LENGTH_BYTES} must be encoded with it. For a 5-byte datagram at offset 100:
+ *
  * <pre>{@code
  * BlockCode.putLength(buffer, 98, 5);
  * code.addData(row, index, buffer, 98, BlockCode.LENGTH_BYTES + 5, repair, repairOffset);
  * }</pre>
- * and, when slot s has been recovered, {@code BlockCode.lengthAt(block, s, lengths[index])} is 5 and the datagram is at s + 2.
  *
- * <p>Used by one thread; allocates nothing once made.
+ * <p>After recovery into the slot at offset s, {@code BlockCode.lengthAt(block, s, lengths[index])} is 5 and the
+ * datagram starts at s + 2.
+ *
+ * <p>Not thread-safe. Allocation-free after construction.
  */
 final class BlockCode {
-    /** Bytes of length before each datagram in what is coded. */
+    /** Size of the length prefix of each encoded datagram. */
     static final int LENGTH_BYTES = Short.BYTES;
 
-    /** Stands for the length of a datagram that has not come. */
+    /** The length value that marks a missing datagram. */
     static final int MISSING = -1;
 
     private static final int MAX_TOTAL = 255;
@@ -38,7 +42,7 @@ final class BlockCode {
 
     private final int maxData;
     private final int maxRepair;
-    private final int[][] factors;
+    private final int[][] coefficients;
 
     private final int[] missing;
     private final int[] rows;
@@ -46,23 +50,25 @@ final class BlockCode {
     private final int[][] inverse;
 
     /**
-     * Makes the factors and the scratch space.
+     * Precomputes the coefficients and allocates scratch space.
      *
-     * @param maxData the most data datagrams of a block, 1 or more.
-     * @param maxRepair the most repair datagrams of a block, 0 or more; with the data 255 at the most.
+     * @param maxData the max data datagrams per block, at least 1.
+     * @param maxRepair the max repair datagrams per block, at least 0. The sum of both is at most 255.
      * @throws TransportException if a count is out of range.
      */
     BlockCode(final int maxData, final int maxRepair) {
         if (maxData < 1 || maxRepair < 0 || maxData > MAX_TOTAL - maxRepair) {
             throw TransportException.badRequest("a block of " + maxData + " data and " + maxRepair
-                    + " repair datagrams: at least 1 and 0 are needed, and together at most " + MAX_TOTAL);
+                    + " repair datagrams is invalid: it needs at least 1 data and 0 repair datagrams, and a total of at most "
+                    + MAX_TOTAL);
         }
         this.maxData = maxData;
         this.maxRepair = maxRepair;
-        this.factors = new int[maxRepair][maxData];
+        this.coefficients = new int[maxRepair][maxData];
         for (int row = 0; row < maxRepair; row++) {
             for (int index = 0; index < maxData; index++) {
-                factors[row][index] = GaloisField.divide(FIRST_ROW_ELEMENT ^ index, (FIRST_ROW_ELEMENT - row) ^ index);
+                coefficients[row][index] =
+                        GaloisField.divide(FIRST_ROW_ELEMENT ^ index, (FIRST_ROW_ELEMENT - row) ^ index);
             }
         }
         this.missing = new int[maxRepair];
@@ -72,23 +78,19 @@ final class BlockCode {
     }
 
     /**
-     * Writes the length that goes before a datagram, little-endian.
+     * Writes the little-endian length prefix of a datagram.
      *
-     * @param buffer takes it.
-     * @param offset where it goes.
-     * @param length bytes of the datagram, 0 to 65 535.
+     * @param length the datagram length, 0 to 65535 bytes.
      */
     static void putLength(final MutableDirectBuffer buffer, final int offset, final int length) {
         buffer.putShort(offset, (short) length, ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
-     * Reads the length that goes before a datagram.
+     * Reads the length prefix of a datagram.
      *
-     * @param buffer holds it.
-     * @param offset where it is.
-     * @param codedLength bytes from there on that belong to the datagram, with its length and the zeros after it.
-     * @return bytes of the datagram, or {@link #MISSING} if they would not fit in: what was sent was not coded in this way.
+     * @param codedLength the encoded length, including prefix and padding.
+     * @return the datagram length, or {@link #MISSING} if it does not fit in the encoded length.
      */
     static int lengthAt(final DirectBuffer buffer, final int offset, final int codedLength) {
         if (codedLength < LENGTH_BYTES) {
@@ -99,16 +101,12 @@ final class BlockCode {
     }
 
     /**
-     * Adds data to a repair datagram, in any order, each once. The repair datagram is all zeros before the first, and as long as the
-     * longest data of the block.
+     * Accumulates a data datagram into a repair datagram. Add each data datagram once, in any order. The repair
+     * datagram must start as all zeros and be as long as the longest data in the block.
      *
-     * @param repairRow which repair datagram, from 0.
-     * @param dataIndex which data datagram, from 0.
-     * @param data holds what is coded: the length and the datagram.
-     * @param offset where that starts.
-     * @param length its bytes.
-     * @param repair holds the repair datagram.
-     * @param repairOffset where that starts.
+     * @param repairRow the zero-based index of the repair datagram.
+     * @param dataIndex the zero-based index of the data datagram.
+     * @param data the length prefix and the datagram.
      */
     void addData(
             final int repairRow,
@@ -118,21 +116,20 @@ final class BlockCode {
             final int length,
             final MutableDirectBuffer repair,
             final int repairOffset) {
-        GaloisField.addProduct(factors[repairRow][dataIndex], data, offset, length, repair, repairOffset);
+        GaloisField.addProduct(coefficients[repairRow][dataIndex], data, offset, length, repair, repairOffset);
     }
 
     /**
-     * Computes the missing data of a block, all or none. The block is an array of slots: those of the most data first, then one a repair
-     * row. What has come lies at the start of its slot; what is missing is written there and its length set to that of the repair
-     * datagrams, zeros included. Repair datagrams stay as they are. Of repair rows, the first that have come are used.
+     * Recovers all missing data of a block, or none. The block is an array of {@code maxData} data slots followed by
+     * one slot per repair row. Received datagrams start at the beginning of their slots. Recovered datagrams are
+     * written in place and get the length of the repair datagrams, including padding. The first available repair rows
+     * are used and are not modified.
      *
-     * @param block holds the slots.
-     * @param offset where the first starts.
-     * @param slotBytes from one slot to the next, no less than any length.
-     * @param lengths bytes in each slot, or {@link #MISSING}; as many as the most data and repair together.
-     * @param dataCount how many data the block was closed with, 1 to the most; slots of data beyond are not looked at.
-     * @return whether all data are there now. If not, nothing has changed: too few repair datagrams have come, or their lengths differ
-     *     from each other or are less than those of data, so that they are not of one block.
+     * @param slotBytes the slot stride, at least the largest length.
+     * @param lengths the length of each of the {@code maxData + maxRepair} slots, or {@link #MISSING}.
+     * @param dataCount the number of data datagrams in this block, 1 to {@code maxData}. Later data slots are ignored.
+     * @return whether all data is now present. If false, nothing has changed: there are too few repair datagrams, or
+     *     their lengths are inconsistent with each other or with the data.
      */
     boolean recover(
             final MutableDirectBuffer block,
@@ -159,8 +156,9 @@ final class BlockCode {
             block.setMemory(target, codedLength, (byte) 0);
             for (int index = 0; index < dataCount; index++) {
                 if (lengths[index] != MISSING) {
-                    final int factor = factorOfData(i, index, count);
-                    GaloisField.addProduct(factor, block, offset + index * slotBytes, lengths[index], block, target);
+                    final int coefficient = dataCoefficient(i, index, count);
+                    GaloisField.addProduct(
+                            coefficient, block, offset + index * slotBytes, lengths[index], block, target);
                 }
             }
             for (int j = 0; j < count; j++) {
@@ -174,9 +172,9 @@ final class BlockCode {
         return true;
     }
 
-    /** The factor of data in a repair datagram. */
-    int factor(final int repairRow, final int dataIndex) {
-        return factors[repairRow][dataIndex];
+    /** Returns the coefficient of a data datagram in a repair row. */
+    int coefficient(final int repairRow, final int dataIndex) {
+        return coefficients[repairRow][dataIndex];
     }
 
     private int findMissing(final int[] lengths, final int dataCount) {
@@ -192,9 +190,9 @@ final class BlockCode {
         return count;
     }
 
-    private boolean findRows(final int[] lengths, final int wanted) {
+    private boolean findRows(final int[] lengths, final int required) {
         int count = 0;
-        for (int row = 0; row < maxRepair && count < wanted; row++) {
+        for (int row = 0; row < maxRepair && count < required; row++) {
             final int length = lengths[maxData + row];
             if (length != MISSING) {
                 if (count > 0 && length != lengths[maxData + rows[0]]) {
@@ -204,23 +202,28 @@ final class BlockCode {
                 count++;
             }
         }
-        return count == wanted;
+        return count == required;
     }
 
-    /** What is missing is the inverse times the sums of repair and present data: this is the factor of present data in it. */
-    private int factorOfData(final int missingAt, final int index, final int count) {
-        int factor = 0;
+    /**
+     * Returns the coefficient of a received data datagram in a missing one, which is inverse * (repair + received
+     * data).
+     */
+    private int dataCoefficient(final int missingAt, final int index, final int count) {
+        int coefficient = 0;
         for (int j = 0; j < count; j++) {
-            factor ^= GaloisField.multiply(inverse[missingAt][j], factors[rows[j]][index]);
+            coefficient ^= GaloisField.multiply(inverse[missingAt][j], coefficients[rows[j]][index]);
         }
-        return factor;
+        return coefficient;
     }
 
-    /** By elimination. The leading parts of the matrix are invertible as well, so no pivot is zero and no rows are exchanged. */
+    /**
+     * Inverts the matrix by Gauss-Jordan elimination. All leading submatrices are invertible, so no pivoting is needed.
+     */
     private void invert(final int count) {
         for (int i = 0; i < count; i++) {
             for (int j = 0; j < count; j++) {
-                matrix[i][j] = factors[rows[i]][missing[j]];
+                matrix[i][j] = coefficients[rows[i]][missing[j]];
                 inverse[i][j] = i == j ? 1 : 0;
             }
         }
@@ -231,21 +234,21 @@ final class BlockCode {
                 inverse[pivot][j] = GaloisField.multiply(scale, inverse[pivot][j]);
             }
             for (int i = 0; i < count; i++) {
-                final int factor = i == pivot ? 0 : matrix[i][pivot];
+                final int coefficient = i == pivot ? 0 : matrix[i][pivot];
                 for (int j = 0; j < count; j++) {
-                    matrix[i][j] ^= GaloisField.multiply(factor, matrix[pivot][j]);
-                    inverse[i][j] ^= GaloisField.multiply(factor, inverse[pivot][j]);
+                    matrix[i][j] ^= GaloisField.multiply(coefficient, matrix[pivot][j]);
+                    inverse[i][j] ^= GaloisField.multiply(coefficient, inverse[pivot][j]);
                 }
             }
         }
     }
 
     /**
-     * Arithmetic in GF(2^8) with the polynomial {@code x^8 + x^4 + x^3 + x^2 + 1} (0x11d), the field of RFC 5510, section 8.1. An element
-     * is an int from 0 to 255; the sum of two is their exclusive or. 2 generates all that are not zero.
+     * Arithmetic in GF(2^8) with the polynomial {@code x^8 + x^4 + x^3 + x^2 + 1} (0x11d), as in RFC 5510 section 8.1.
+     * Elements are ints from 0 to 255, addition is XOR, and 2 is a generator.
      */
     static final class GaloisField {
-        /** How many elements there are. */
+        /** The number of field elements. */
         static final int SIZE = 256;
 
         private static final int POLYNOMIAL = 0x11d;
@@ -279,23 +282,23 @@ final class BlockCode {
             return PRODUCTS[a][b] & BYTE_MASK;
         }
 
-        /** The quotient; the divisor is not zero. */
+        /** Returns the quotient. The divisor must not be zero. */
         static int divide(final int dividend, final int divisor) {
             return dividend == 0 ? 0 : EXP[LOG[dividend] + ORDER - LOG[divisor]];
         }
 
-        /** Adds a factor times each byte of a source to the byte in the same place of a target. */
+        /** Computes {@code target[i] += coefficient * source[i]} for each byte. */
         static void addProduct(
-                final int factor,
+                final int coefficient,
                 final DirectBuffer source,
                 final int sourceOffset,
                 final int length,
                 final MutableDirectBuffer target,
                 final int targetOffset) {
-            if (factor == 1) {
+            if (coefficient == 1) {
                 add(source, sourceOffset, length, target, targetOffset);
-            } else if (factor != 0) {
-                addProduct(PRODUCTS[factor], source, sourceOffset, length, target, targetOffset);
+            } else if (coefficient != 0) {
+                addProduct(PRODUCTS[coefficient], source, sourceOffset, length, target, targetOffset);
             }
         }
 
@@ -324,7 +327,7 @@ final class BlockCode {
                 final int targetOffset) {
             int i = 0;
             for (; i <= length - Long.BYTES; i += Long.BYTES) {
-                final long product = productOfEight(products, source.getLong(sourceOffset + i));
+                final long product = multiplyBytes(products, source.getLong(sourceOffset + i));
                 target.putLong(targetOffset + i, target.getLong(targetOffset + i) ^ product);
             }
             for (; i < length; i++) {
@@ -333,10 +336,10 @@ final class BlockCode {
             }
         }
 
-        private static long productOfEight(final byte[] products, final long eight) {
+        private static long multiplyBytes(final byte[] products, final long word) {
             long product = 0;
             for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-                product |= (products[(int) (eight >>> shift) & BYTE_MASK] & (long) BYTE_MASK) << shift;
+                product |= (products[(int) (word >>> shift) & BYTE_MASK] & (long) BYTE_MASK) << shift;
             }
             return product;
         }

@@ -2,32 +2,31 @@ package io.fizeau.transports.arq.nak;
 
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.transports.arq.nak.ForwardErrorCorrection.FecOptions;
 import io.fizeau.transports.datagram.node.DatagramTransport;
-import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.time.Duration;
 
-/** {@code arq-fec}: redundancy first, and requests where it does not suffice. */
+/** {@code arq-fec}: forward error correction, with NAKs for the residual loss. */
 public final class FecTransport extends DatagramTransport {
     private static final FecOptions DEFAULTS = FecOptions.defaults();
     private static final Option<Integer> DATA =
-            Option.integer("k", DEFAULTS.pieces(), 1, FecOptions.MOST_PIECES, "data datagrams in a block that is full");
+            Option.integer("k", DEFAULTS.segments(), 1, FecOptions.MAX_SEGMENTS, "data datagrams per full block");
     private static final Option<Integer> REPAIRS =
-            Option.integer("m", DEFAULTS.repairs(), 1, FecOptions.MOST_REPAIRS, "repair datagrams for each block");
+            Option.integer("m", DEFAULTS.repairs(), 1, FecOptions.MAX_REPAIRS, "repair datagrams per block");
     private static final Option<Duration> BLOCK_DELAY = Option.duration(
             "blockDelay",
             Duration.ofNanos(DEFAULTS.blockDelayNs()),
             Duration.ZERO,
             Duration.ofSeconds(1),
-            "how long a block waits to be full; 0: only as long as the sender has something to send");
+            "max wait for a block to fill; 0 closes it as soon as the sender is idle");
     private static final Option<Duration> DELAY =
-            NakOptions.delay(DEFAULTS.requests().nakDelayNs());
+            NakOptions.delay(DEFAULTS.nakOptions().nakDelayNs());
 
     /** For the service loader. */
     public FecTransport() {
         super(
                 "arq-fec",
-                "UDP with repair datagrams for each block (Reed-Solomon), and requests behind them",
+                "UDP with forward error correction (Reed-Solomon) and NAKs for the residual loss",
                 DATA,
                 REPAIRS,
                 BLOCK_DELAY,
@@ -37,7 +36,7 @@ public final class FecTransport extends DatagramTransport {
     }
 
     @Override
-    protected MechanismKind kind(final Settings settings) {
+    protected ReliabilityProtocolFactory protocolFactory(final Settings settings) {
         return new ForwardErrorCorrection(new FecOptions(
                 settings.get(DATA),
                 settings.get(REPAIRS),

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What can be chosen about {@link NakBased}.
+ * Options of {@link NakBased}.
  *
- * @param nakDelayNs how long a gap may stay before it is asked for: time for a datagram that was overtaken. 0: at once.
- * @param retryMaxNs the longest wait for what was asked for, at which its doubling ends.
- * @param heartbeatMaxNs the longest pause between heartbeats, at which its doubling ends.
+ * @param nakDelayNs the delay before a gap is NAKed, which tolerates reordering. 0 NAKs immediately.
+ * @param retryMaxNs the max NAK retry interval, which caps the exponential backoff.
+ * @param heartbeatMaxNs the max heartbeat interval, which caps the exponential backoff.
  */
 public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) {
     static final Option<Duration> RETRY_MAX = Option.duration(
@@ -20,37 +20,37 @@ public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) 
             Duration.ofSeconds(1),
             Duration.ofMillis(1),
             Duration.ofSeconds(60),
-            "the longest wait until what is missing is asked for again");
+            "max NAK retry interval");
     static final Option<Duration> HEARTBEAT_MAX = Option.duration(
             "heartbeatMax",
             Duration.ofMillis(100),
             Duration.ofMillis(1),
             Duration.ofSeconds(60),
-            "the longest wait until an idle sender says how far it has come");
+            "max heartbeat interval of an idle sender");
 
-    private static final long GREATEST_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LEAST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long GREATEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long MAX_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
 
     /**
-     * Checks them.
+     * Validates the options.
      *
-     * @throws TransportException if one is out of range.
+     * @throws TransportException if a value is out of range.
      */
     public NakOptions {
-        TransportException.requireWithin("nakDelayNs", nakDelayNs, 0, GREATEST_DELAY_NS);
-        TransportException.requireWithin("retryMaxNs", retryMaxNs, LEAST_PAUSE_NS, GREATEST_PAUSE_NS);
-        TransportException.requireWithin("heartbeatMaxNs", heartbeatMaxNs, LEAST_PAUSE_NS, GREATEST_PAUSE_NS);
+        TransportException.requireWithin("nakDelayNs", nakDelayNs, 0, MAX_DELAY_NS);
+        TransportException.requireWithin("retryMaxNs", retryMaxNs, MIN_INTERVAL_NS, MAX_INTERVAL_NS);
+        TransportException.requireWithin("heartbeatMaxNs", heartbeatMaxNs, MIN_INTERVAL_NS, MAX_INTERVAL_NS);
     }
 
-    /** The option for {@link #nakDelayNs()}, whose default depends on the protocol. */
+    /** Returns the option for {@link #nakDelayNs()}, whose default depends on the protocol. */
     static Option<Duration> delay(final long defaultNs) {
         return Option.duration(
                 "nakDelay",
                 Duration.ofNanos(defaultNs),
                 Duration.ZERO,
                 Duration.ofSeconds(1),
-                "how long a gap may last before it is asked for, so that what is only late is not");
+                "delay before a gap is NAKed, to tolerate reordering");
     }
 
     static NakOptions of(final Settings settings, final Option<Duration> delay) {
@@ -60,7 +60,7 @@ public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) 
                 settings.get(HEARTBEAT_MAX).toNanos());
     }
 
-    /** Gaps are asked for at once; the rest are the defaults of the options. */
+    /** Returns the default options, with no NAK delay. */
     public static NakOptions defaults() {
         return new NakOptions(
                 0,
@@ -68,12 +68,7 @@ public record NakOptions(long nakDelayNs, long retryMaxNs, long heartbeatMaxNs) 
                 HEARTBEAT_MAX.defaultValue().toNanos());
     }
 
-    /**
-     * The same with another delay.
-     *
-     * @param delayNs how long a gap may stay before it is asked for.
-     * @return the options.
-     */
+    /** Returns a copy with the given NAK delay. */
     public NakOptions withNakDelayNs(final long delayNs) {
         return new NakOptions(delayNs, retryMaxNs, heartbeatMaxNs);
     }

@@ -1,124 +1,130 @@
 package io.fizeau.transports.arq.nak;
 
-import io.fizeau.transports.arq.stream.PieceReceiver;
+import io.fizeau.transports.arq.stream.AckHeader;
 import io.fizeau.transports.arq.stream.ReceiveQueue;
-import io.fizeau.transports.arq.stream.ReceiveQueue.Duplicates;
-import io.fizeau.transports.arq.stream.Report;
 import io.fizeau.transports.arq.stream.RttEstimator;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
+import io.fizeau.transports.arq.stream.SegmentReceiver;
+import io.fizeau.transports.arq.stream.SpuriousRetransmissionDetector;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.Deadlines;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.ReliabilityProtocol.Deadlines;
-import io.fizeau.transports.datagram.session.Wire;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
-/** The receiving half: keeps what comes, asks for what is missing, and says now and then what it has. */
-final class NakReceiver extends PieceReceiver {
-    private static final int REPORTS_PER_WINDOW = 4;
+/** NAK receiver. Buffers out-of-order segments, NAKs gaps and sends a periodic status. */
+final class NakReceiver extends SegmentReceiver {
+    private static final int STATUSES_PER_WINDOW = 4;
 
-    private final Duplicates duplicates;
-    private final Gaps gaps;
-    private final int reportEvery;
+    private final SpuriousRetransmissionDetector duplicates;
+    private final GapTracker gaps;
+    private final int statusInterval;
 
-    private long reportedMissing;
-    private boolean isAnswerDue;
-    private int heartbeat; // the last one
+    private long lastAckNumber;
+    private boolean isEchoPending;
+    private int lastHeartbeatCount;
 
-    NakReceiver(final MechanismContext context, final int payloadBytes, final NakOptions options) {
-        super(context, payloadBytes, Report.BYTES + mostRanges(context) * NakWire.RANGE_BYTES);
-        final MechanismSettings settings = context.settings();
-        this.duplicates = new Duplicates(settings.windowDatagrams());
-        this.gaps = new Gaps(queue, settings.windowDatagrams(), mostRanges(context), settings.initialRttNs(), options);
-        this.reportEvery = Math.max(1, settings.windowDatagrams() / REPORTS_PER_WINDOW);
-        this.reportedMissing = queue.missing();
+    NakReceiver(final ProtocolEnvironment context, final int payloadBytes, final NakOptions options) {
+        super(context, payloadBytes, AckHeader.BYTES + maxRanges(context) * NakCodec.RANGE_BYTES);
+        final ProtocolSettings settings = context.settings();
+        this.duplicates = new SpuriousRetransmissionDetector(settings.windowDatagrams());
+        this.gaps =
+                new GapTracker(queue, settings.windowDatagrams(), maxRanges(context), settings.initialRttNs(), options);
+        this.statusInterval = Math.max(1, settings.windowDatagrams() / STATUSES_PER_WINDOW);
+        this.lastAckNumber = queue.nextExpected();
     }
 
-    /** How many ranges a request has room for: with one there is room for what a status answers. */
-    private static int mostRanges(final MechanismContext context) {
-        final int room = context.settings().maxDatagramBytes() - Wire.HEADER_BYTES - Report.BYTES;
-        return Math.max(1, Math.min(NakWire.MOST_RANGES, room / NakWire.RANGE_BYTES));
+    /** Returns the max ranges per NAK. It is at least 1, so the control buffer also fits a status with its echo. */
+    private static int maxRanges(final ProtocolEnvironment context) {
+        final int room = context.settings().maxDatagramBytes() - DatagramHeaderCodec.HEADER_BYTES - AckHeader.BYTES;
+        return Math.max(1, Math.min(NakCodec.MAX_RANGES, room / NakCodec.RANGE_BYTES));
     }
 
-    /** Whether a piece came or was restored. */
-    boolean has(final long number) {
-        return queue.has(number);
+    /** Returns whether a segment was received or recovered. */
+    boolean contains(final long sequence) {
+        return queue.contains(sequence);
     }
 
-    /** A piece came, by its first sending if the repetition is 0; returns whether it was missing. May hand out messages. */
-    boolean onPiece(
-            final long number,
-            final int repetition,
+    /**
+     * Handles a segment and returns whether it was new. The retransmission bits are 0 for a first transmission. May
+     * deliver messages.
+     */
+    boolean onSegment(
+            final long sequence,
+            final int retransmissionBits,
             final DirectBuffer buffer,
             final int offset,
             final int length,
             final long nowNs) {
-        if (number >= queue.credit()) {
-            counters.beyondWindow++;
+        if (sequence >= queue.credit()) {
+            counters.outOfWindow++;
             return false;
         }
-        if (queue.has(number)) {
-            duplicates.onDuplicate(number, repetition);
+        if (queue.contains(sequence)) {
+            duplicates.onDuplicate(sequence, retransmissionBits);
             counters.duplicate++;
-            trace.record(nowNs, Event.DUPLICATE, -1, number, length);
+            trace.record(nowNs, DatagramTraceEvent.DUPLICATE, -1, sequence, length);
             return false;
         }
-        gaps.onPiece(number, repetition, nowNs);
-        duplicates.onNew(number, repetition);
+        gaps.onSegment(sequence, retransmissionBits, nowNs);
+        duplicates.onNew(sequence, retransmissionBits);
         counters.received++;
-        trace.record(nowNs, Event.RECEIVED, -1, number, length);
-        takeNew(number, buffer, offset, length, nowNs);
+        trace.record(nowNs, DatagramTraceEvent.RECEIVED, -1, sequence, length);
+        acceptNew(sequence, buffer, offset, length, nowNs);
         return true;
     }
 
-    /** Redundancy has restored a piece. May hand out messages. */
-    void onRestored(
-            final long number, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        if (number < queue.credit() && !queue.has(number)) {
-            gaps.onPiece(number, 0, nowNs);
-            duplicates.onNew(number, 0);
-            counters.restored++;
-            trace.record(nowNs, Event.RESTORED, -1, number, length);
-            takeNew(number, buffer, offset, length, nowNs);
+    /** Handles a segment recovered by FEC. May deliver messages. */
+    void onRecovered(
+            final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        if (sequence < queue.credit() && !queue.contains(sequence)) {
+            gaps.onSegment(sequence, 0, nowNs);
+            duplicates.onNew(sequence, 0);
+            counters.recovered++;
+            trace.record(nowNs, DatagramTraceEvent.RECOVERED, -1, sequence, length);
+            acceptNew(sequence, buffer, offset, length, nowNs);
         }
     }
 
-    private void takeNew(
-            final long number, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        if (take(number, buffer, offset, length, nowNs)) {
+    private void acceptNew(
+            final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        if (accept(sequence, buffer, offset, length, nowNs)) {
             onDelivered(nowNs);
         }
     }
 
-    /** The peer has sent all pieces before a number, which is no greater than the credit. */
-    void onKnown(final long end, final long nowNs) {
-        gaps.onKnown(end, nowNs);
+    /** Records that the peer has sent all segments before {@code end}, which must not exceed the credit. */
+    void onSentUpTo(final long end, final long nowNs) {
+        gaps.onSentUpTo(end, nowNs);
     }
 
-    /** What is still missing before a piece will not be restored: it is asked for without a delay. */
-    void onPassed(final long end, final long nowNs) {
-        gaps.onPassed(end, nowNs);
+    /** Skips the NAK delay for gaps before {@code end}, because FEC can no longer recover them. */
+    void expediteNaks(final long end, final long nowNs) {
+        gaps.expediteNaks(end, nowNs);
     }
 
-    /** The peer has sent all before a number, and waits; returns false if that cannot be. */
+    /**
+     * Handles a heartbeat: the peer has sent all segments before {@code end}. Returns false if that exceeds the credit.
+     */
     boolean onHeartbeat(final long end, final int count, final long nowNs) {
         if (end > queue.credit()) {
-            counters.beyondWindow++;
+            counters.outOfWindow++;
             return false;
         }
-        gaps.onKnown(end, nowNs);
-        heartbeat = count;
-        isAnswerDue = true;
-        reportBy(nowNs);
+        gaps.onSentUpTo(end, nowNs);
+        lastHeartbeatCount = count;
+        isEchoPending = true;
+        scheduleAck(nowNs);
         return true;
     }
 
     @Override
     protected void onDelivered(final long nowNs) {
-        if (queue.missing() - reportedMissing >= reportEvery || hasOpened(queue.missing())) {
-            reportBy(nowNs);
+        if (queue.nextExpected() - lastAckNumber >= statusInterval || needsWindowUpdate(queue.nextExpected())) {
+            scheduleAck(nowNs);
         }
     }
 
@@ -129,52 +135,62 @@ final class NakReceiver extends PieceReceiver {
             if (ranges == 0) {
                 break;
             }
-            if (!request(ranges, nowNs)) {
+            if (!sendNak(ranges, nowNs)) {
                 return;
             }
         }
         super.onTime(nowNs);
     }
 
-    private boolean request(final int ranges, final long nowNs) {
-        putReport();
+    private boolean sendNak(final int ranges, final long nowNs) {
+        putAckHeader();
         for (int i = 0; i < ranges; i++) {
-            NakWire.putRange(control.view(), Wire.HEADER_BYTES, i, gaps.from(i), gaps.to(i));
+            NakCodec.putRange(controlBuffer.view(), DatagramHeaderCodec.HEADER_BYTES, i, gaps.from(i), gaps.to(i));
         }
-        final int length = Wire.HEADER_BYTES + Report.BYTES + ranges * NakWire.RANGE_BYTES;
-        if (!carrier.send(NakWire.REQUEST, ranges, control, 0, length)) {
+        final int length = DatagramHeaderCodec.HEADER_BYTES + AckHeader.BYTES + ranges * NakCodec.RANGE_BYTES;
+        if (!output.send(NakCodec.NAK, ranges, controlBuffer, 0, length)) {
             return false;
         }
-        onReported();
-        counters.requestsSent++;
+        onAckSent();
+        counters.naksSent++;
         for (int i = 0; i < ranges; i++) {
-            final int pieces = (int) (gaps.to(i) - gaps.from(i));
-            trace.record(nowNs, Event.REQUESTED, -1, gaps.from(i), pieces);
+            final int segments = (int) (gaps.to(i) - gaps.from(i));
+            trace.record(nowNs, DatagramTraceEvent.NAK_SENT, -1, gaps.from(i), segments);
         }
-        gaps.onAsked(nowNs);
+        gaps.onNakSent(nowNs);
         return true;
     }
 
     @Override
-    protected void report(final long nowNs) {
-        putReport();
-        Report.putAnswered(control.view(), Wire.HEADER_BYTES, heartbeat);
-        final int flags = isAnswerDue ? Report.IS_ANSWER : 0;
-        if (carrier.send(NakWire.STATUS, flags, control, 0, Wire.HEADER_BYTES + Report.ANSWER_BYTES)) {
-            counters.acknowledgementsSent++;
-            isAnswerDue = false;
-            onReported();
+    protected void sendAck(final long nowNs) {
+        putAckHeader();
+        AckHeader.putEcho(controlBuffer.view(), DatagramHeaderCodec.HEADER_BYTES, lastHeartbeatCount);
+        final int flags = isEchoPending ? AckHeader.ECHO_FLAG : 0;
+        if (output.send(
+                NakCodec.STATUS,
+                flags,
+                controlBuffer,
+                0,
+                DatagramHeaderCodec.HEADER_BYTES + AckHeader.BYTES_WITH_ECHO)) {
+            counters.acksSent++;
+            isEchoPending = false;
+            onAckSent();
         }
     }
 
-    private void putReport() {
-        Report.put(control.view(), Wire.HEADER_BYTES, queue.missing(), queue.credit(), duplicates.count());
+    private void putAckHeader() {
+        AckHeader.put(
+                controlBuffer.view(),
+                DatagramHeaderCodec.HEADER_BYTES,
+                queue.nextExpected(),
+                queue.credit(),
+                duplicates.count());
     }
 
-    private void onReported() {
-        reportedMissing = queue.missing();
-        toldCredit = queue.credit();
-        reportNs = isAnswerDue ? reportNs : ReliabilityProtocol.NEVER;
+    private void onAckSent() {
+        lastAckNumber = queue.nextExpected();
+        advertisedCredit = queue.credit();
+        ackDeadlineNs = isEchoPending ? ackDeadlineNs : ReliabilityProtocol.NEVER;
     }
 
     @Override
@@ -183,34 +199,34 @@ final class NakReceiver extends PieceReceiver {
     }
 
     /**
-     * Which pieces are missing, as far as is known, and when each is to be asked for. What was asked for is asked for again when the round
-     * trip, as measured from a request to the piece, has passed with a margin (RFC 6298), and then after twice as long each time.
+     * Tracks the missing segments and the NAK deadline of each. A NAK is retried after an RFC 6298 timeout, based on
+     * the RTT from NAK to retransmission, with exponential backoff.
      */
-    private static final class Gaps {
+    private static final class GapTracker {
         private static final long GRANULARITY_NS = TimeUnit.MILLISECONDS.toNanos(1);
-        private static final int MOST_DOUBLINGS = 30;
+        private static final int MAX_BACKOFF_COUNT = 30;
 
         private final ReceiveQueue queue;
         private final NakOptions options;
         private final RttEstimator estimator;
         private final int mask;
-        private final long[] dueNs; // of the pieces from missing to knownEnd
-        private final long[] askedNs; // time of the first NAK
-        private final byte[] asks;
+        private final long[] dueNs; // NAK deadline of each segment up to knownEnd
+        private final long[] firstNakNs; // time of the first NAK
+        private final byte[] nakCounts;
         private final long[] from;
         private final long[] to;
 
         private int ranges;
         private long lastSampleNs;
         private long backedOffTimeoutNs; // lower bound of the timeout until the next valid RTT sample
-        private long knownEnd; // one beyond the last piece that the peer is known to have sent
-        private long passedEnd; // gaps before it wait for nothing
+        private long knownEnd; // end (exclusive) of the segments that the peer is known to have sent
+        private long expeditedEnd; // earlier gaps skip the NAK delay
         private long nextDueNs = ReliabilityProtocol.NEVER;
 
-        Gaps(
+        GapTracker(
                 final ReceiveQueue queue,
                 final int window,
-                final int mostRanges,
+                final int maxRanges,
                 final long initialRttNs,
                 final NakOptions options) {
             final int capacity = BitUtil.findNextPositivePowerOfTwo(window);
@@ -219,41 +235,41 @@ final class NakReceiver extends PieceReceiver {
             this.estimator = new RttEstimator(initialRttNs);
             this.mask = capacity - 1;
             this.dueNs = new long[capacity];
-            this.askedNs = new long[capacity];
-            this.asks = new byte[capacity];
-            this.from = new long[mostRanges];
-            this.to = new long[mostRanges];
-            this.knownEnd = queue.missing();
-            this.passedEnd = queue.missing();
+            this.firstNakNs = new long[capacity];
+            this.nakCounts = new byte[capacity];
+            this.from = new long[maxRanges];
+            this.to = new long[maxRanges];
+            this.knownEnd = queue.nextExpected();
+            this.expeditedEnd = queue.nextExpected();
         }
 
-        /** The peer has sent all pieces before a number. */
-        void onKnown(final long end, final long nowNs) {
-            for (long number = knownEnd; number < end; number++) {
-                final int at = index(number);
-                asks[at] = 0;
-                dueNs[at] = number < passedEnd ? nowNs : nowNs + options.nakDelayNs();
-                nextDueNs = Deadlines.earlier(nextDueNs, dueNs[at]);
+        /** Records that the peer has sent all segments before {@code end}. */
+        void onSentUpTo(final long end, final long nowNs) {
+            for (long sequence = knownEnd; sequence < end; sequence++) {
+                final int slot = index(sequence);
+                nakCounts[slot] = 0;
+                dueNs[slot] = sequence < expeditedEnd ? nowNs : nowNs + options.nakDelayNs();
+                nextDueNs = Deadlines.earlier(nextDueNs, dueNs[slot]);
             }
             knownEnd = Math.max(knownEnd, end);
         }
 
-        /** A piece has come that was missing. */
-        void onPiece(final long number, final int repetition, final long nowNs) {
-            if (number >= knownEnd) {
-                onKnown(number, nowNs);
-                knownEnd = number + 1;
-            } else if (repetition != 0 && asks[index(number)] == 1) {
-                // Asked for once, and sent again for that: the sample is of this request (Karn).
-                estimator.onSample(nowNs - askedNs[index(number)], 0, 0);
+        /** Records the arrival of a missing segment. */
+        void onSegment(final long sequence, final int retransmissionBits, final long nowNs) {
+            if (sequence >= knownEnd) {
+                onSentUpTo(sequence, nowNs);
+                knownEnd = sequence + 1;
+            } else if (retransmissionBits != 0 && nakCounts[index(sequence)] == 1) {
+                // NAKed exactly once and retransmitted, so the RTT sample is unambiguous (Karn's algorithm).
+                estimator.onSample(nowNs - firstNakNs[index(sequence)], 0, 0);
                 backedOffTimeoutNs = 0;
                 lastSampleNs = nowNs;
-            } else if (repetition == NakWire.ONE_REPETITION
-                    && asks[index(number)] > 1
-                    && !hasSampleSince(askedNs[index(number)])) {
+            } else if (retransmissionBits == NakCodec.FIRST_RETRANSMISSION
+                    && nakCounts[index(sequence)] > 1
+                    && !hasSampleSince(firstNakNs[index(sequence)])) {
                 // Either a NAK was lost or the RTT exceeds the timeout. Without a back-off that outlasts this gap,
                 // a longer RTT would never give a valid sample (Karn's algorithm).
-                final long maxRttNs = nowNs - askedNs[index(number)];
+                final long maxRttNs = nowNs - firstNakNs[index(sequence)];
                 backedOffTimeoutNs = maxRttNs + Math.max(GRANULARITY_NS, maxRttNs / 8);
             }
         }
@@ -262,42 +278,44 @@ final class NakReceiver extends PieceReceiver {
             return estimator.hasSample() && lastSampleNs - timeNs > 0;
         }
 
-        /** What is missing before a number waits for nothing. */
-        void onPassed(final long end, final long nowNs) {
-            for (long number = Math.max(passedEnd, queue.missing()); number < Math.min(end, knownEnd); number++) {
-                final int at = index(number);
-                if (asks[at] == 0 && dueNs[at] - nowNs > 0 && !queue.has(number)) {
-                    dueNs[at] = nowNs;
+        /** Skips the NAK delay for gaps before {@code end}. */
+        void expediteNaks(final long end, final long nowNs) {
+            for (long sequence = Math.max(expeditedEnd, queue.nextExpected());
+                    sequence < Math.min(end, knownEnd);
+                    sequence++) {
+                final int slot = index(sequence);
+                if (nakCounts[slot] == 0 && dueNs[slot] - nowNs > 0 && !queue.contains(sequence)) {
+                    dueNs[slot] = nowNs;
                     nextDueNs = Deadlines.earlier(nextDueNs, nowNs);
                 }
             }
-            passedEnd = Math.max(passedEnd, end);
+            expeditedEnd = Math.max(expeditedEnd, end);
         }
 
-        /** Finds the first ranges that are due. */
+        /** Collects the first ranges that are due for a NAK and returns their count. */
         int findDue(final long nowNs) {
             ranges = 0;
-            long laterNs = ReliabilityProtocol.NEVER;
-            boolean isWithin = false;
-            for (long number = queue.missing(); number < knownEnd; number++) {
-                final boolean isMissing = !queue.has(number);
-                final boolean isDue = isMissing && nowNs - dueNs[index(number)] >= 0;
+            long nextDeadlineNs = ReliabilityProtocol.NEVER;
+            boolean isInRange = false;
+            for (long sequence = queue.nextExpected(); sequence < knownEnd; sequence++) {
+                final boolean isMissing = !queue.contains(sequence);
+                final boolean isDue = isMissing && nowNs - dueNs[index(sequence)] >= 0;
                 if (isMissing && !isDue) {
-                    laterNs = Deadlines.earlier(laterNs, dueNs[index(number)]);
+                    nextDeadlineNs = Deadlines.earlier(nextDeadlineNs, dueNs[index(sequence)]);
                 }
                 if (isDue) {
-                    if (!isWithin) {
+                    if (!isInRange) {
                         if (ranges == from.length) {
-                            laterNs = nowNs;
+                            nextDeadlineNs = nowNs;
                             break;
                         }
-                        from[ranges++] = number;
+                        from[ranges++] = sequence;
                     }
-                    to[ranges - 1] = number + 1;
+                    to[ranges - 1] = sequence + 1;
                 }
-                isWithin = isDue;
+                isInRange = isDue;
             }
-            nextDueNs = ranges > 0 ? nowNs : laterNs;
+            nextDueNs = ranges > 0 ? nowNs : nextDeadlineNs;
             return ranges;
         }
 
@@ -309,29 +327,29 @@ final class NakReceiver extends PieceReceiver {
             return to[range];
         }
 
-        /** What {@link #findDue} found has been asked for. */
-        void onAsked(final long nowNs) {
+        /** Records that the ranges collected by {@link #findDue} were NAKed. */
+        void onNakSent(final long nowNs) {
             final long timeoutNs = estimator.retransmissionTimeoutNs(GRANULARITY_NS, 1, options.retryMaxNs());
             for (int range = 0; range < ranges; range++) {
-                for (long number = from[range]; number < to[range]; number++) {
-                    final int at = index(number);
-                    final long waitNs = Math.max(timeoutNs << asks[at], backedOffTimeoutNs);
-                    if (asks[at] == 0) {
-                        askedNs[at] = nowNs;
+                for (long sequence = from[range]; sequence < to[range]; sequence++) {
+                    final int slot = index(sequence);
+                    final long waitNs = Math.max(timeoutNs << nakCounts[slot], backedOffTimeoutNs);
+                    if (nakCounts[slot] == 0) {
+                        firstNakNs[slot] = nowNs;
                     }
-                    asks[at] = (byte) Math.min(MOST_DOUBLINGS, asks[at] + 1);
-                    dueNs[at] = nowNs + Math.min(waitNs, options.retryMaxNs());
+                    nakCounts[slot] = (byte) Math.min(MAX_BACKOFF_COUNT, nakCounts[slot] + 1);
+                    dueNs[slot] = nowNs + Math.min(waitNs, options.retryMaxNs());
                 }
             }
         }
 
-        /** When {@link #findDue} may find something. */
+        /** Returns the earliest time at which {@link #findDue} may find a range. */
         long deadlineNs() {
             return nextDueNs;
         }
 
-        private int index(final long number) {
-            return (int) number & mask;
+        private int index(final long sequence) {
+            return (int) sequence & mask;
         }
     }
 }

@@ -1,175 +1,182 @@
 package io.fizeau.transports.arq.nak;
 
-import io.fizeau.transports.arq.stream.PieceSender;
+import io.fizeau.transports.arq.stream.RetransmissionCounter;
 import io.fizeau.transports.arq.stream.RttEstimator;
-import io.fizeau.transports.arq.stream.SendQueue.Repetitions;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
-import io.fizeau.transports.datagram.session.Memory;
+import io.fizeau.transports.arq.stream.SegmentSender;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.Deadlines;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.ReliabilityProtocol.Deadlines;
-import io.fizeau.transports.datagram.session.Wire;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** The sending half: sends pieces once, again what is asked for, and heartbeats while it rests and not all is released. */
-final class NakSender extends PieceSender {
-    private final Redundancy.Sending redundancy;
+/** NAK sender. Retransmits only on a NAK, and sends heartbeats while it is idle with unacknowledged segments. */
+final class NakSender extends SegmentSender {
+    private final FecSendHook fec;
     private final int window;
-    private final long[] againNs; // when a piece was last sent again, or NEVER
-    private final byte[] repetition; // of the latest sending of a piece, as in its flags
-    private final boolean[] isWanted;
-    private final Repetitions repetitions;
-    private final Heartbeats heartbeats;
-    private final Memory control;
+    private final long[] retransmittedNs; // last retransmission time of each segment, or NEVER
+    private final byte[] retransmissionBits; // flag bits of each segment's latest transmission
+    private final boolean[] isNaked;
+    private final RetransmissionCounter retransmissions;
+    private final HeartbeatTimer heartbeats;
+    private final DatagramBuffer controlBuffer;
 
-    private long wantedFrom;
-    private long wantedEnd;
-    private boolean isResting; // while not all is released, or the credit is closed
+    private long nakedFrom;
+    private long nakedEnd;
+    private boolean isAwaitingAck; // segments are unacknowledged, or the credit is exhausted
 
     NakSender(
-            final MechanismContext context,
+            final ProtocolEnvironment context,
             final int payloadBytes,
             final NakOptions options,
-            final Redundancy.Sending redundancy) {
-        super(context, NakMachine.OVERHEAD_BYTES, payloadBytes);
-        final MechanismSettings settings = context.settings();
-        this.redundancy = redundancy;
+            final FecSendHook fec) {
+        super(context, NakProtocol.OVERHEAD_BYTES, payloadBytes);
+        final ProtocolSettings settings = context.settings();
+        this.fec = fec;
         this.window = settings.windowDatagrams();
-        this.againNs = new long[queue.capacity()];
-        Arrays.fill(againNs, ReliabilityProtocol.NEVER);
-        this.repetition = new byte[queue.capacity()];
-        this.isWanted = new boolean[queue.capacity()];
-        this.repetitions = new Repetitions(context.counters());
-        this.heartbeats = new Heartbeats(settings.initialRttNs(), options.heartbeatMaxNs());
-        this.control = settings.memory(Wire.HEADER_BYTES + NakWire.HEARTBEAT_BYTES);
-        this.wantedFrom = nextNew;
-        this.wantedEnd = nextNew;
+        this.retransmittedNs = new long[queue.capacity()];
+        Arrays.fill(retransmittedNs, ReliabilityProtocol.NEVER);
+        this.retransmissionBits = new byte[queue.capacity()];
+        this.isNaked = new boolean[queue.capacity()];
+        this.retransmissions = new RetransmissionCounter(context.counters());
+        this.heartbeats = new HeartbeatTimer(settings.initialRttNs(), options.heartbeatMaxNs());
+        this.controlBuffer = settings.allocate(DatagramHeaderCodec.HEADER_BYTES + NakCodec.HEARTBEAT_BYTES);
+        this.nakedFrom = nextUnsent;
+        this.nakedEnd = nextUnsent;
     }
 
-    void onAnswer(final int heartbeat, final long nowNs) {
-        heartbeats.onAnswer(heartbeat, nowNs);
+    void onEcho(final int heartbeat, final long nowNs) {
+        heartbeats.onEcho(heartbeat, nowNs);
     }
 
-    /** What the peer has, of what was sent. Sends nothing. */
-    void onReport(final long missing, final long peerCredit, final short peerDuplicates, final long nowNs) {
-        repetitions.onReport(peerDuplicates);
+    /** Processes a cumulative ACK without sending anything. */
+    void onAck(final long ackNumber, final long peerCredit, final short peerDuplicates, final long nowNs) {
+        retransmissions.onSpuriousCount(peerDuplicates);
         credit = Math.max(credit, peerCredit);
-        if (release(missing, nowNs)) {
+        if (release(ackNumber, nowNs)) {
             heartbeats.onProgress(nowNs);
         }
     }
 
     /**
-     * The peer asks for pieces. One that was sent again less than half a round trip ago is on its way: a request for it is one that the
-     * network doubled, or that crossed it, for a peer that has waited for it asks no earlier than after a round trip.
+     * Queues NAKed segments for retransmission, except those retransmitted less than half an RTT ago. Such a NAK was
+     * duplicated or crossed the retransmission, because the receiver waits at least one RTT before it retries.
      */
-    void onRequest(final long from, final long to, final long nowNs) {
-        final long dampNs = heartbeats.roundTripNs() / 2;
-        for (long number = Math.max(from, queue.first()); number < Math.min(to, nextNew); number++) {
-            final int at = index(number);
-            final boolean isOnItsWay = againNs[at] != ReliabilityProtocol.NEVER && nowNs - againNs[at] < dampNs;
-            if (isOnItsWay || isWanted[at]) {
+    void onNak(final long from, final long to, final long nowNs) {
+        final long suppressionNs = heartbeats.smoothedRttNs() / 2;
+        for (long sequence = Math.max(from, queue.first()); sequence < Math.min(to, nextUnsent); sequence++) {
+            final int slot = index(sequence);
+            final boolean isInFlight =
+                    retransmittedNs[slot] != ReliabilityProtocol.NEVER && nowNs - retransmittedNs[slot] < suppressionNs;
+            if (isInFlight || isNaked[slot]) {
                 continue;
             }
-            isWanted[at] = true;
-            wantedFrom = wantedFrom < wantedEnd ? Math.min(wantedFrom, number) : number;
-            wantedEnd = Math.max(wantedEnd, number + 1);
-            trace.record(nowNs, Event.LOST, -1, number, queue.length(number));
+            isNaked[slot] = true;
+            nakedFrom = nakedFrom < nakedEnd ? Math.min(nakedFrom, sequence) : sequence;
+            nakedEnd = Math.max(nakedEnd, sequence + 1);
+            trace.record(nowNs, DatagramTraceEvent.LOST, -1, sequence, queue.length(sequence));
         }
     }
 
     @Override
     public void transmit(final long nowNs) {
-        final boolean isTaken = sendWanted(nowNs) && sendRedundancy(nowNs) && sendNew(nowNs);
-        refusedNs = isTaken ? ReliabilityProtocol.NEVER : nowNs;
-        final boolean wasResting = isResting;
-        isResting = queue.first() < nextNew || (nextNew < queue.end() && nextNew >= credit);
-        if (isResting && !wasResting) {
-            heartbeats.onRest(nowNs);
+        final boolean isSent = sendRetransmissions(nowNs) && sendRepairs(nowNs) && sendNew(nowNs);
+        socketBlockedNs = isSent ? ReliabilityProtocol.NEVER : nowNs;
+        final boolean wasAwaitingAck = isAwaitingAck;
+        isAwaitingAck = queue.first() < nextUnsent || (nextUnsent < queue.end() && nextUnsent >= credit);
+        if (isAwaitingAck && !wasAwaitingAck) {
+            heartbeats.restart(nowNs);
         }
     }
 
-    private boolean sendWanted(final long nowNs) {
-        for (long number = Math.max(wantedFrom, queue.first()); number < wantedEnd; number++) {
-            final int at = index(number);
-            if (isWanted[at]) {
-                final int bits = NakWire.nextRepetition(repetition[at]);
-                if (!send(number, bits)) {
-                    wantedFrom = number;
+    private boolean sendRetransmissions(final long nowNs) {
+        for (long sequence = Math.max(nakedFrom, queue.first()); sequence < nakedEnd; sequence++) {
+            final int slot = index(sequence);
+            if (isNaked[slot]) {
+                final int bits = NakCodec.nextRetransmissionBits(retransmissionBits[slot]);
+                if (!send(sequence, bits)) {
+                    nakedFrom = sequence;
                     return false;
                 }
-                repetition[at] = (byte) bits;
-                isWanted[at] = false;
-                againNs[at] = nowNs;
-                repetitions.onSent();
-                trace.record(nowNs, Event.RESENT, -1, number, queue.length(number));
+                retransmissionBits[slot] = (byte) bits;
+                isNaked[slot] = false;
+                retransmittedNs[slot] = nowNs;
+                retransmissions.onSent();
+                trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, -1, sequence, queue.length(sequence));
             }
         }
-        wantedFrom = wantedEnd;
+        nakedFrom = nakedEnd;
         return true;
     }
 
-    private boolean sendRedundancy(final long nowNs) {
-        final boolean wasOpen = redundancy.isOpen();
-        final boolean isSent = redundancy.sendDue();
-        if (wasOpen && !redundancy.isOpen()) {
-            heartbeats.onRest(nowNs);
+    private boolean sendRepairs(final long nowNs) {
+        final boolean wasOpen = fec.isBlockOpen();
+        final boolean isSent = fec.sendRepairs();
+        if (wasOpen && !fec.isBlockOpen()) {
+            heartbeats.restart(nowNs);
         }
         return isSent;
     }
 
     private boolean sendNew(final long nowNs) {
         final long end = Math.min(queue.end(), Math.min(queue.first() + window, credit));
-        while (nextNew < end) {
-            final long number = nextNew;
-            if (!send(number, 0)) {
+        while (nextUnsent < end) {
+            final long sequence = nextUnsent;
+            if (!send(sequence, 0)) {
                 return false;
             }
-            nextNew++;
-            againNs[index(number)] = ReliabilityProtocol.NEVER;
-            repetition[index(number)] = 0;
-            isWanted[index(number)] = false;
-            final int length = queue.length(number);
+            nextUnsent++;
+            retransmittedNs[index(sequence)] = ReliabilityProtocol.NEVER;
+            retransmissionBits[index(sequence)] = 0;
+            isNaked[index(sequence)] = false;
+            final int length = queue.length(sequence);
             counters.sent++;
-            trace.record(nowNs, Event.SENT, -1, number, length);
-            heartbeats.onRest(nowNs);
-            redundancy.onSent(
-                    number, queue.memory().view(), queue.offset(number) + NakMachine.OVERHEAD_BYTES, length, nowNs);
-            if (!sendRedundancy(nowNs)) {
+            trace.record(nowNs, DatagramTraceEvent.SENT, -1, sequence, length);
+            heartbeats.restart(nowNs);
+            fec.onSent(
+                    sequence,
+                    queue.memory().view(),
+                    queue.offset(sequence) + NakProtocol.OVERHEAD_BYTES,
+                    length,
+                    nowNs);
+            if (!sendRepairs(nowNs)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean send(final long number, final int flags) {
-        final int offset = queue.offset(number);
-        final int length = queue.length(number);
-        NakWire.putPiece(queue.memory().view(), offset + Wire.HEADER_BYTES, number, length);
-        return carrier.send(
-                NakWire.DATA,
-                flags | redundancy.flags(number),
+    private boolean send(final long sequence, final int flags) {
+        final int offset = queue.offset(sequence);
+        final int length = queue.length(sequence);
+        NakCodec.putSegment(queue.memory().view(), offset + DatagramHeaderCodec.HEADER_BYTES, sequence, length);
+        return output.send(
+                NakCodec.DATA,
+                flags | fec.flags(sequence),
                 queue.memory(),
                 offset,
-                NakMachine.OVERHEAD_BYTES + length);
+                NakProtocol.OVERHEAD_BYTES + length);
     }
 
     @Override
     protected void onTime(final long nowNs) {
         if (isHeartbeatAllowed() && nowNs - heartbeats.deadlineNs() >= 0 && !sendHeartbeat(nowNs)) {
-            return; // its time is past still, and it is tried with the next poll
+            return; // the deadline stays expired, so the next poll retries
         }
         transmit(nowNs);
-        if (refusedNs == ReliabilityProtocol.NEVER && redundancy.closeDue(nowNs)) {
+        if (socketBlockedNs == ReliabilityProtocol.NEVER && fec.closeBlockIfDue(nowNs)) {
             transmit(nowNs);
         }
     }
 
     private boolean sendHeartbeat(final long nowNs) {
-        NakWire.putHeartbeat(control.view(), Wire.HEADER_BYTES, nextNew, heartbeats.nextCount());
-        if (!carrier.send(NakWire.HEARTBEAT, 0, control, 0, Wire.HEADER_BYTES + NakWire.HEARTBEAT_BYTES)) {
+        NakCodec.putHeartbeat(
+                controlBuffer.view(), DatagramHeaderCodec.HEADER_BYTES, nextUnsent, heartbeats.nextCount());
+        if (!output.send(
+                NakCodec.HEARTBEAT, 0, controlBuffer, 0, DatagramHeaderCodec.HEADER_BYTES + NakCodec.HEARTBEAT_BYTES)) {
             return false;
         }
         counters.probesSent++;
@@ -178,53 +185,56 @@ final class NakSender extends PieceSender {
     }
 
     private boolean isHeartbeatAllowed() {
-        return isResting && !redundancy.isOpen();
+        return isAwaitingAck && !fec.isBlockOpen();
     }
 
     @Override
-    protected long timerNs() {
+    protected long timerDeadlineNs() {
         return Deadlines.earlier(
-                redundancy.deadlineNs(), isHeartbeatAllowed() ? heartbeats.deadlineNs() : ReliabilityProtocol.NEVER);
+                fec.deadlineNs(), isHeartbeatAllowed() ? heartbeats.deadlineNs() : ReliabilityProtocol.NEVER);
     }
 
     /**
-     * When a sender that rests says so: first after a round trip and an eighth (the time threshold of RFC 9002 section 6.1.2), then after
-     * pauses twice as long each time. The answers measure the round trip; each names the heartbeat that it answers, so that none is ambiguous.
+     * Heartbeat schedule of an idle sender: first after 9/8 RTT (the time threshold of RFC 9002 section 6.1.2), then
+     * with exponential backoff. Each response echoes the heartbeat count, which gives an unambiguous RTT sample.
      */
-    private static final class Heartbeats {
-        private static final long LEAST_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final class HeartbeatTimer {
+        private static final long MIN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
         private final RttEstimator estimator;
         private final long maxNs;
-        private long pauseNs;
+        private long intervalNs;
         private long sinceNs;
         private int count;
         private long sentNs;
-        private boolean isAnswered = true;
+        private boolean isEchoed = true;
 
-        Heartbeats(final long initialRttNs, final long maxNs) {
+        HeartbeatTimer(final long initialRttNs, final long maxNs) {
             this.estimator = new RttEstimator(initialRttNs);
             this.maxNs = maxNs;
         }
 
-        /** The sender rests from now on; what it sent last told the peer how far it has come. */
-        void onRest(final long nowNs) {
+        /** Restarts the timer. The datagram sent last has shown the peer the sender's position. */
+        void restart(final long nowNs) {
             sinceNs = nowNs;
-            pauseNs = firstPauseNs();
+            intervalNs = initialIntervalNs();
         }
 
-        /** The peer has more than before. Ends a long pause early, but never delays a heartbeat: the peer may still miss the last piece. */
+        /**
+         * Resets the backoff when the ACK advances. Never postpones a heartbeat, because the last segment may still be
+         * missing.
+         */
         void onProgress(final long nowNs) {
-            if (deadlineNs() - nowNs > firstPauseNs()) {
-                onRest(nowNs);
+            if (deadlineNs() - nowNs > initialIntervalNs()) {
+                restart(nowNs);
             }
         }
 
-        private long firstPauseNs() {
-            return Math.min(maxNs, estimator.lossDelayNs(LEAST_NS));
+        private long initialIntervalNs() {
+            return Math.min(maxNs, estimator.lossDelayNs(MIN_INTERVAL_NS));
         }
 
-        /** The number of the heartbeat that is sent next. */
+        /** Returns the count of the next heartbeat. */
         int nextCount() {
             return count + 1;
         }
@@ -232,24 +242,24 @@ final class NakSender extends PieceSender {
         void onSent(final long nowNs) {
             count++;
             sentNs = nowNs;
-            isAnswered = false;
+            isEchoed = false;
             sinceNs = nowNs;
-            pauseNs = Math.min(maxNs, 2 * pauseNs);
+            intervalNs = Math.min(maxNs, 2 * intervalNs);
         }
 
-        void onAnswer(final int answered, final long nowNs) {
-            if (answered == count && !isAnswered) {
-                isAnswered = true;
+        void onEcho(final int echoedCount, final long nowNs) {
+            if (echoedCount == count && !isEchoed) {
+                isEchoed = true;
                 estimator.onSample(nowNs - sentNs, 0, 0);
             }
         }
 
-        long roundTripNs() {
+        long smoothedRttNs() {
             return estimator.smoothedNs();
         }
 
         long deadlineNs() {
-            return sinceNs + pauseNs;
+            return sinceNs + intervalNs;
         }
     }
 }

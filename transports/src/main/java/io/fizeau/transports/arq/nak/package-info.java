@@ -1,4 +1,7 @@
-/** {@code arq-nak} and {@code arq-fec}: the receiver asks for what is missing; {@code arq-fec} sends redundancy first. */
+/**
+ * {@code arq-nak} and {@code arq-fec}: loss recovery by negative acknowledgements, without and with forward error
+ * correction.
+ */
 @NullMarked
 package io.fizeau.transports.arq.nak;
 

@@ -1,39 +1,37 @@
 package io.fizeau.transports.arq.selective;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.arq.selective.CongestionControl.RecoveryPeriod;
-import io.fizeau.transports.arq.selective.CongestionControl.WindowLimits;
 import io.fizeau.transports.arq.stream.RttEstimator;
 
 /**
- * CUBIC by RFC 9438 with C = 0.4 and beta = 0.7, fast convergence on, and the slow start of RFC 9002 (no HyStart++). What the RFC
- * leaves open is settled thus:
+ * CUBIC per RFC 9438 with C = 0.4, beta = 0.7, fast convergence and the slow start of RFC 9002 (no HyStart++). Where
+ * the RFC leaves a choice:
  *
  * <ul>
- *   <li>A reduction starts from the window, not from what is in flight, as RFC 9002 does; section 4.6 allows it because the window does
- *       not grow while the sender is not held back by it.
- *   <li>An increase for an acknowledgement is taken in proportion to the bytes acknowledged: a window of them reaches the target.
- *   <li>A stage of congestion avoidance begins with the first acknowledgement after recovery that lets the window grow. Its time t leaves
- *       out the time before an acknowledgement at which the window was not the limit, and that before a datagram is sent when nothing
- *       was in flight (section 5.8).
- *   <li>A reduction whose losses all prove spurious is undone unless the window has outgrown it (section 4.9.2).
+ *   <li>A reduction is based on cwnd rather than flight size, as in RFC 9002. Section 4.6 allows this because cwnd does
+ *       not grow while the sender is application-limited.
+ *   <li>The increase per ACK is proportional to the acknowledged bytes, so one window of ACKs reaches the target.
+ *   <li>A congestion avoidance stage starts at the first ACK after recovery that grows the window. Its time t excludes
+ *       application-limited and idle periods (section 5.8).
+ *   <li>A reduction whose losses all prove spurious is undone unless the window has already regrown (section 4.9.2).
  * </ul>
  *
- * <p>For one thread; allocates nothing.
+ * <p>Not thread-safe; allocation-free.
  */
 final class Cubic implements CongestionControl {
     private final WindowLimits limits;
     private final RecoveryPeriod recovery = new RecoveryPeriod();
-    private final ActiveTime active = new ActiveTime();
+    private final ActiveTime activeTime = new ActiveTime();
     private final CubicState state;
     private final CubicState beforeReduction;
 
     /**
-     * A control at the initial window of RFC 9002: {@code min(10 datagrams, max(2 datagrams, 14720 bytes))}, at most the cap.
+     * Starts at the initial window of RFC 9002, {@code min(10 datagrams, max(2 datagrams, 14720 bytes))}, limited by
+     * the cap.
      *
-     * @param maxDatagramBytes the largest datagram, 1 to 65535 bytes.
-     * @param maxWindowBytes what the window never exceeds, at least two datagrams.
-     * @throws TransportException if a number is out of range.
+     * @param maxDatagramBytes the max datagram size, 1 to 65535.
+     * @param maxWindowBytes the window cap, at least two datagrams.
+     * @throws TransportException if a value is out of range.
      */
     Cubic(final int maxDatagramBytes, final long maxWindowBytes) {
         limits = WindowLimits.of(maxDatagramBytes, maxWindowBytes);
@@ -43,13 +41,13 @@ final class Cubic implements CongestionControl {
 
     @Override
     public long windowBytes() {
-        return (long) state.window;
+        return (long) state.cwnd;
     }
 
     @Override
     public void onSent(final long nowNs, final int bytes, final long bytesInFlight) {
         if (bytesInFlight <= bytes) {
-            active.onIdle(nowNs);
+            activeTime.onIdle(nowNs);
         }
     }
 
@@ -61,19 +59,19 @@ final class Cubic implements CongestionControl {
             final boolean isWindowLimited,
             final RttEstimator rtt) {
         if (!isWindowLimited) {
-            active.onIdle(nowNs);
+            activeTime.onIdle(nowNs);
             return;
         }
-        active.onLimited(nowNs);
+        activeTime.onLimited(nowNs);
         if (recovery.covers(sentNs)) {
             return;
         }
         if (isInSlowStart()) {
-            state.window += bytes;
+            state.cwnd += bytes;
         } else {
-            state.avoid(bytes, active.ns(), rtt.smoothedNs());
+            state.onCongestionAvoidanceAck(bytes, activeTime.totalNs(), rtt.smoothedNs());
         }
-        state.window = Math.min(state.window, (double) limits.maxBytes());
+        state.cwnd = Math.min(state.cwnd, (double) limits.maxBytes());
     }
 
     @Override
@@ -87,145 +85,142 @@ final class Cubic implements CongestionControl {
     @Override
     public void onPersistentCongestion(final long nowNs) {
         recovery.end();
-        state.collapse(limits.minBytes());
+        state.onPersistentCongestion(limits.minBytes());
     }
 
     @Override
     public void onSpuriousLoss(final long nowNs, final long bytes, final long latestSentNs) {
-        if (recovery.onSpuriousLoss(bytes, latestSentNs) && state.window < beforeReduction.window) {
+        if (recovery.onSpuriousLoss(bytes, latestSentNs) && state.cwnd < beforeReduction.cwnd) {
             state.copyFrom(beforeReduction);
         }
     }
 
     @Override
     public long slowStartThresholdBytes() {
-        return state.threshold;
+        return state.ssthresh;
     }
 
     /**
-     * How long the window has been what held the sender back. The curve of CUBIC runs by this time, so that it does not run ahead of a
-     * window that stands still while there is nothing to send (RFC 9438 sections 4.2 and 5.8).
+     * The total time for which the sender was cwnd-limited. The cubic function uses this clock so that it does not
+     * advance while the sender is application-limited (RFC 9438 sections 4.2 and 5.8).
      */
     private static final class ActiveTime {
-        private boolean hasSeen;
-        private long seenNs;
+        private boolean hasLastEvent;
+        private long lastEventNs;
         private long activeNs;
 
-        /** The time since the last call counts. */
+        /** Adds the time since the last call. */
         void onLimited(final long nowNs) {
-            if (hasSeen && nowNs - seenNs > 0) {
-                activeNs += nowNs - seenNs;
+            if (hasLastEvent && nowNs - lastEventNs > 0) {
+                activeNs += nowNs - lastEventNs;
             }
             onIdle(nowNs);
         }
 
-        /** The time since the last call does not count. */
+        /** Skips the time since the last call. */
         void onIdle(final long nowNs) {
-            hasSeen = true;
-            seenNs = nowNs;
+            hasLastEvent = true;
+            lastEventNs = nowNs;
         }
 
-        /** The sum of what counts, in ns. */
-        long ns() {
+        long totalNs() {
             return activeNs;
         }
     }
 
-    /** What CUBIC knows, with the names of RFC 9438 section 4.1.2 in brackets. Windows in bytes, with fractions. */
+    /** The state variables of RFC 9438 section 4.1.2. Windows are in fractional bytes. */
     private static final class CubicState {
         static final double BETA = 0.7;
 
         private static final double C = 0.4;
         private static final double RENO_ALPHA = 3 * (1 - BETA) / (1 + BETA);
-        private static final double MOST_GROWTH = 1.5;
+        private static final double MAX_GROWTH = 1.5;
         private static final double NS_PER_SECOND = 1e9;
 
         private final int datagramBytes;
 
-        /** [cwnd]. */
-        double window;
-        /** [ssthresh]. */
-        long threshold = Long.MAX_VALUE;
-        /** [cwnd_prior], the window before the last reduction. */
-        private double prior;
-        /** [W_max], where the curve is flat. */
-        private double maximum;
-        /** [K], seconds from the start of the curve to its flat part. */
+        double cwnd;
+        long ssthresh = Long.MAX_VALUE;
+        /** The window before the last reduction. */
+        private double cwndPrior;
+        /** The window at the plateau of the cubic function. */
+        private double wMax;
+        /** Seconds from the start of the epoch to the plateau. */
         private double k;
-        /** [t_epoch], active time at which the curve starts. */
+        /** The active time at the start of the epoch (t_epoch). */
         private long epochNs;
-        /** [W_est], what Reno would have by now. */
-        private double renoWindow;
+        /** The estimated Reno window. */
+        private double wEst;
 
         private boolean hasEpoch;
-        private boolean isAfterCollapse;
+        private boolean isAfterPersistentCongestion;
 
         CubicState(final int datagramBytes, final long initialBytes) {
             this.datagramBytes = datagramBytes;
-            this.window = initialBytes;
+            this.cwnd = initialBytes;
         }
 
         void copyFrom(final CubicState other) {
-            window = other.window;
-            threshold = other.threshold;
-            prior = other.prior;
-            maximum = other.maximum;
+            cwnd = other.cwnd;
+            ssthresh = other.ssthresh;
+            cwndPrior = other.cwndPrior;
+            wMax = other.wMax;
             k = other.k;
             epochNs = other.epochNs;
-            renoWindow = other.renoWindow;
+            wEst = other.wEst;
             hasEpoch = other.hasEpoch;
-            isAfterCollapse = other.isAfterCollapse;
+            isAfterPersistentCongestion = other.isAfterPersistentCongestion;
         }
 
-        /** Sections 4.6 and 4.7. */
+        /** Applies multiplicative decrease and fast convergence (sections 4.6 and 4.7). */
         void reduce(final long minBytes) {
-            maximum = window < maximum ? window * (1 + BETA) / 2 : window;
-            prior = window;
-            threshold = Math.max(minBytes, Math.round(window * BETA));
-            window = threshold;
+            wMax = cwnd < wMax ? cwnd * (1 + BETA) / 2 : cwnd;
+            cwndPrior = cwnd;
+            ssthresh = Math.max(minBytes, Math.round(cwnd * BETA));
+            cwnd = ssthresh;
             hasEpoch = false;
-            isAfterCollapse = false;
+            isAfterPersistentCongestion = false;
         }
 
-        /** Section 4.8. The threshold has been set by the loss before. */
-        void collapse(final long minBytes) {
-            window = minBytes;
+        /** Collapses the window (section 4.8). The preceding loss has already set ssthresh. */
+        void onPersistentCongestion(final long minBytes) {
+            cwnd = minBytes;
             hasEpoch = false;
-            isAfterCollapse = true;
+            isAfterPersistentCongestion = true;
         }
 
-        /** One acknowledgement in congestion avoidance: sections 4.2 to 4.5. */
-        void avoid(final int bytes, final long activeNs, final long smoothedRttNs) {
+        /** Processes one ACK in congestion avoidance (sections 4.2 to 4.5). */
+        void onCongestionAvoidanceAck(final int bytes, final long activeNs, final long smoothedRttNs) {
             if (!hasEpoch) {
                 startEpoch(activeNs);
             }
-            final double share = bytes / window;
-            final double alpha = renoWindow >= prior ? 1 : RENO_ALPHA;
-            renoWindow += alpha * datagramBytes * share;
+            final double fraction = bytes / cwnd;
+            final double alpha = wEst >= cwndPrior ? 1 : RENO_ALPHA;
+            wEst += alpha * datagramBytes * fraction;
             final double sinceEpochNs = activeNs - epochNs;
-            if (curve(sinceEpochNs) < renoWindow) {
-                window = Math.max(window, renoWindow);
+            if (wCubic(sinceEpochNs) < wEst) {
+                cwnd = Math.max(cwnd, wEst);
             } else {
-                final double target = Math.min(curve(sinceEpochNs + smoothedRttNs), MOST_GROWTH * window);
-                window += Math.max(0, target - window) * share;
+                final double target = Math.min(wCubic(sinceEpochNs + smoothedRttNs), MAX_GROWTH * cwnd);
+                cwnd += Math.max(0, target - cwnd) * fraction;
             }
         }
 
-        /** The curve starts at the window and is flat at once when there is no greater one to return to. */
+        /** Starts an epoch at the current window. K is 0 if there is no larger window to return to. */
         private void startEpoch(final long activeNs) {
-            if (isAfterCollapse || maximum < window) {
-                maximum = window;
+            if (isAfterPersistentCongestion || wMax < cwnd) {
+                wMax = cwnd;
             }
-            k = Math.cbrt((maximum - window) / (C * datagramBytes));
+            k = Math.cbrt((wMax - cwnd) / (C * datagramBytes));
             epochNs = activeNs;
-            renoWindow = window;
+            wEst = cwnd;
             hasEpoch = true;
-            isAfterCollapse = false;
+            isAfterPersistentCongestion = false;
         }
 
-        private double curve(final double sinceEpochNs) {
-            final double fromFlat = sinceEpochNs / NS_PER_SECOND - k;
-            return C * datagramBytes * fromFlat * fromFlat * fromFlat + maximum;
+        private double wCubic(final double sinceEpochNs) {
+            final double secondsFromPlateau = sinceEpochNs / NS_PER_SECOND - k;
+            return C * datagramBytes * secondsFromPlateau * secondsFromPlateau * secondsFromPlateau + wMax;
         }
     }
 }

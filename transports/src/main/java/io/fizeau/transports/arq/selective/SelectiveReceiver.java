@@ -1,167 +1,171 @@
 package io.fizeau.transports.arq.selective;
 
-import io.fizeau.transports.arq.selective.SelectiveMachine.SelectiveWire;
-import io.fizeau.transports.arq.selective.SelectiveRepeat.SelectiveOptions;
-import io.fizeau.transports.arq.stream.PieceReceiver;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
+import io.fizeau.transports.arq.stream.SegmentReceiver;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.Wire;
-import io.fizeau.transports.datagram.session.Wire.WireNumber;
+import io.fizeau.transports.datagram.session.SequenceNumbers;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What this end receives: pieces, and when to acknowledge them. */
-final class SelectiveReceiver extends PieceReceiver {
-    private static final long FARTHEST_BACK = 1L << 30;
+/** Selective-repeat receiver. Buffers out-of-order segments and schedules ACKs. */
+final class SelectiveReceiver extends SegmentReceiver {
+    private static final long MAX_ACK_DISTANCE = 1L << 30;
 
     private final SelectiveOptions options;
     private final ReceivedPackets packets;
 
-    private int unacknowledged; // datagrams since the last acknowledgement that ask for one
-    private long oldestNew = Long.MAX_VALUE; // lowest packet number since then
-    private long greatestNs; // when the greatest packet number came
+    private int unackedCount; // ack-eliciting datagrams since the last ACK
+    private long lowestUnacked = Long.MAX_VALUE; // lowest packet number since the last ACK
+    private long largestReceivedNs; // arrival time of the largest packet number
 
-    SelectiveReceiver(final MechanismContext context, final SelectiveOptions options, final int payloadBytes) {
-        super(context, payloadBytes, SelectiveWire.RANGES + SelectiveWire.MAX_RANGES * SelectiveWire.RANGE_BYTES);
+    SelectiveReceiver(final ProtocolEnvironment context, final SelectiveOptions options, final int payloadBytes) {
+        super(
+                context,
+                payloadBytes,
+                SelectiveCodec.RANGES_OFFSET + SelectiveCodec.MAX_RANGES * SelectiveCodec.RANGE_BYTES);
         this.options = options;
-        this.packets = new ReceivedPackets(context.settings().firstReceived());
+        this.packets = new ReceivedPackets(context.settings().initialReceiveSequence());
     }
 
-    /** A data datagram: its piece, and the note that it came. */
+    /** Handles the body of a data datagram. */
     void onData(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         final long packet = packetNumber(buffer, offset);
-        final long piece = WireNumber.read(buffer, offset + SelectiveWire.PIECE, queue.missing());
-        final int payloadBytes = length - SelectiveWire.DATA_BYTES;
-        if (piece >= queue.credit()) {
-            counters.beyondWindow++; // nobody was allowed to send it, and it is not stored: so it did not come
+        final long segment =
+                SequenceNumbers.read(buffer, offset + SelectiveCodec.SEQUENCE_OFFSET, queue.nextExpected());
+        final int payloadBytes = length - SelectiveCodec.DATA_BYTES;
+        if (segment >= queue.credit()) {
+            counters.outOfWindow++; // exceeds the credit: neither stored nor acknowledged
             return;
         }
-        if (queue.has(piece)) {
+        if (queue.contains(segment)) {
             counters.duplicate++;
-            trace.record(nowNs, Event.DUPLICATE, packet, piece, payloadBytes);
+            trace.record(nowNs, DatagramTraceEvent.DUPLICATE, packet, segment, payloadBytes);
             onPacket(packet, nowNs);
-            reportBy(nowNs);
+            scheduleAck(nowNs);
             return;
         }
         onPacket(packet, nowNs);
         counters.received++;
-        trace.record(nowNs, Event.RECEIVED, packet, piece, payloadBytes);
-        if (take(piece, buffer, offset + SelectiveWire.DATA_BYTES, payloadBytes, nowNs)) {
+        trace.record(nowNs, DatagramTraceEvent.RECEIVED, packet, segment, payloadBytes);
+        if (accept(segment, buffer, offset + SelectiveCodec.DATA_BYTES, payloadBytes, nowNs)) {
             onDelivered(nowNs);
         }
     }
 
-    /** A probe: it wants nothing but an answer. */
+    /** Handles a probe, which only elicits an ACK. */
     void onProbe(final DirectBuffer buffer, final int offset, final long nowNs) {
         onPacket(packetNumber(buffer, offset), nowNs);
-        reportBy(nowNs);
+        scheduleAck(nowNs);
     }
 
     private long packetNumber(final DirectBuffer buffer, final int offset) {
-        return WireNumber.read(buffer, offset + SelectiveWire.PACKET, packets.greatest() + 1);
+        return SequenceNumbers.read(buffer, offset + SelectiveCodec.PACKET_NUMBER_OFFSET, packets.largest() + 1);
     }
 
     private void onPacket(final long packet, final long nowNs) {
-        final long greatest = packets.greatest();
+        final long largest = packets.largest();
         if (!packets.add(packet)) {
             return;
         }
-        if (packet > greatest) {
-            greatestNs = nowNs;
+        if (packet > largest) {
+            largestReceivedNs = nowNs;
         }
-        unacknowledged++;
-        oldestNew = Math.min(oldestNew, packet);
-        final boolean isInOrder = packet == greatest + 1;
-        reportBy(isInOrder && unacknowledged < options.ackEvery() ? nowNs + options.maxAckDelayNs() : nowNs);
+        unackedCount++;
+        lowestUnacked = Math.min(lowestUnacked, packet);
+        final boolean isInOrder = packet == largest + 1;
+        scheduleAck(isInOrder && unackedCount < options.ackEvery() ? nowNs + options.maxAckDelayNs() : nowNs);
     }
 
-    /** Lets the peer know that there is room again, when it may be waiting for that. */
+    /** Schedules a window update if the peer may be waiting for one. */
     @Override
     protected void onDelivered(final long nowNs) {
-        if (hasOpened(queue.highest())) {
-            reportBy(nowNs);
+        if (needsWindowUpdate(queue.receivedEnd())) {
+            scheduleAck(nowNs);
         }
     }
 
     @Override
-    protected void report(final long nowNs) {
-        final UnsafeBuffer body = control.view();
-        final int at = Wire.HEADER_BYTES;
+    protected void sendAck(final long nowNs) {
+        final UnsafeBuffer body = controlBuffer.view();
+        final int at = DatagramHeaderCodec.HEADER_BYTES;
         final long credit = queue.credit();
-        body.putInt(at + SelectiveWire.ACK_CREDIT, (int) credit, ByteOrder.LITTLE_ENDIAN);
-        body.putInt(at + SelectiveWire.ACK_HELD, heldNs(nowNs), ByteOrder.LITTLE_ENDIAN);
-        int position = at + SelectiveWire.RANGES;
-        // Numbers so far back are long settled, and 32 bits could not tell them from later ones.
-        final long oldest = packets.greatest() - FARTHEST_BACK;
+        body.putInt(at + SelectiveCodec.ACK_CREDIT_OFFSET, (int) credit, ByteOrder.LITTLE_ENDIAN);
+        body.putInt(at + SelectiveCodec.ACK_DELAY_OFFSET, ackDelayNs(nowNs), ByteOrder.LITTLE_ENDIAN);
+        int position = at + SelectiveCodec.RANGES_OFFSET;
+        // Older packet numbers are long resolved, and would be ambiguous in 32 bits.
+        final long oldest = packets.largest() - MAX_ACK_DISTANCE;
         for (int range = packets.ranges() - 1; range >= 0 && packets.high(range) >= oldest; range--) {
             body.putInt(position, (int) Math.max(packets.low(range), oldest), ByteOrder.LITTLE_ENDIAN);
             body.putInt(position + Integer.BYTES, (int) packets.high(range), ByteOrder.LITTLE_ENDIAN);
-            position += SelectiveWire.RANGE_BYTES;
+            position += SelectiveCodec.RANGE_BYTES;
         }
-        if (carrier.send(SelectiveWire.ACK, 0, control, 0, position)) {
-            counters.acknowledgementsSent++;
-            acknowledged(credit);
+        if (output.send(SelectiveCodec.ACK, 0, controlBuffer, 0, position)) {
+            counters.acksSent++;
+            onAckSent(credit);
         }
     }
 
-    /** Writes the acknowledgement that travels with data; returns the flags. */
-    int putInto(final UnsafeBuffer view, final int body, final long nowNs) {
+    /** Writes the credit and a piggybacked ACK, and returns the datagram flags. */
+    int putPiggybackedAck(final UnsafeBuffer view, final int body, final long nowNs) {
         putCredit(view, body);
         final int ranges = packets.ranges();
         if (ranges == 0) {
             return 0;
         }
         final long high = packets.high(ranges - 1);
-        final long before = Math.min(high - packets.low(ranges - 1), Integer.MAX_VALUE);
-        view.putInt(body + SelectiveWire.ACKED, (int) high, ByteOrder.LITTLE_ENDIAN);
-        view.putInt(body + SelectiveWire.ACKED_BEFORE, (int) before, ByteOrder.LITTLE_ENDIAN);
-        view.putInt(body + SelectiveWire.ACK_DELAY, heldNs(nowNs), ByteOrder.LITTLE_ENDIAN);
-        return SelectiveWire.WITH_ACK;
+        final long rangeLength = Math.min(high - packets.low(ranges - 1), Integer.MAX_VALUE);
+        view.putInt(body + SelectiveCodec.LARGEST_ACKED_OFFSET, (int) high, ByteOrder.LITTLE_ENDIAN);
+        view.putInt(body + SelectiveCodec.ACK_RANGE_OFFSET, (int) rangeLength, ByteOrder.LITTLE_ENDIAN);
+        view.putInt(body + SelectiveCodec.DATA_ACK_DELAY_OFFSET, ackDelayNs(nowNs), ByteOrder.LITTLE_ENDIAN);
+        return SelectiveCodec.ACK_FLAG;
     }
 
-    /** Writes the credit alone. */
+    /** Writes only the credit. */
     void putCredit(final UnsafeBuffer view, final int body) {
-        view.putInt(body + SelectiveWire.CREDIT, (int) queue.credit(), ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** Data left with an acknowledgement. It says all that is new only if all that is new is in the latest range. */
-    void onCarried() {
-        final int ranges = packets.ranges();
-        if (ranges > 0 && oldestNew >= packets.low(ranges - 1)) {
-            acknowledged(queue.credit());
-        } else {
-            toldCredit = queue.credit();
-        }
-    }
-
-    private void acknowledged(final long credit) {
-        unacknowledged = 0;
-        oldestNew = Long.MAX_VALUE;
-        reportNs = ReliabilityProtocol.NEVER;
-        toldCredit = credit;
-    }
-
-    private int heldNs(final long nowNs) {
-        return (int) Math.min(Integer.MAX_VALUE, Math.max(0, nowNs - greatestNs));
+        view.putInt(body + SelectiveCodec.CREDIT_OFFSET, (int) queue.credit(), ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
-     * Which packet numbers have come, as ranges: the latest {@link SelectiveWire#MAX_RANGES} of them. What lies below the oldest range that
-     * is kept counts as having come. Used by one thread; allocates nothing.
+     * Records a piggybacked ACK. It replaces a pending ACK only if its single range covers all unacknowledged packets.
+     */
+    void onAckPiggybacked() {
+        final int ranges = packets.ranges();
+        if (ranges > 0 && lowestUnacked >= packets.low(ranges - 1)) {
+            onAckSent(queue.credit());
+        } else {
+            advertisedCredit = queue.credit();
+        }
+    }
+
+    private void onAckSent(final long credit) {
+        unackedCount = 0;
+        lowestUnacked = Long.MAX_VALUE;
+        ackDeadlineNs = ReliabilityProtocol.NEVER;
+        advertisedCredit = credit;
+    }
+
+    private int ackDelayNs(final long nowNs) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(0, nowNs - largestReceivedNs));
+    }
+
+    /**
+     * The latest {@link SelectiveCodec#MAX_RANGES} ranges of received packet numbers. Numbers in or below evicted ranges
+     * count as received. Not thread-safe; allocation-free.
      */
     private static final class ReceivedPackets {
-        private final long[] low = new long[SelectiveWire.MAX_RANGES]; // rising
-        private final long[] high = new long[SelectiveWire.MAX_RANGES]; // inclusive
+        private final long[] low = new long[SelectiveCodec.MAX_RANGES]; // ascending
+        private final long[] high = new long[SelectiveCodec.MAX_RANGES]; // inclusive
         private int count;
-        private long floor; // below it everything counts as having come
+        private long floor; // lower numbers count as received
 
         ReceivedPackets(final long first) {
             floor = first;
         }
 
-        /** Adds a number; false if it has come before, or counts as such. */
+        /** Adds a packet number. Returns false if it already counts as received. */
         boolean add(final long number) {
             if (number < floor) {
                 return false;
@@ -189,12 +193,12 @@ final class SelectiveReceiver extends PieceReceiver {
             return true;
         }
 
-        private void insert(final int wanted, final long number) {
-            int at = wanted;
+        private void insert(final int insertionIndex, final long number) {
+            int at = insertionIndex;
             if (count == low.length) {
                 floor = at == 0 ? number + 1 : high[0] + 1;
                 if (at == 0) {
-                    return; // older than all that is kept: forgotten at once
+                    return; // older than all retained ranges, so evicted immediately
                 }
                 remove(0);
                 at--;
@@ -226,8 +230,8 @@ final class SelectiveReceiver extends PieceReceiver {
             return high[range];
         }
 
-        /** The greatest number that has come; the one before the first if none has. */
-        long greatest() {
+        /** Returns the largest number received, or the initial number minus 1 if there is none. */
+        long largest() {
             return count == 0 ? floor - 1 : high[count - 1];
         }
     }

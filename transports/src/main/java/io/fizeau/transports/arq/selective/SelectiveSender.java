@@ -1,18 +1,16 @@
 package io.fizeau.transports.arq.selective;
 
-import io.fizeau.transports.arq.selective.SelectiveMachine.SelectiveWire;
-import io.fizeau.transports.arq.selective.SelectiveRepeat.SelectiveOptions;
 import io.fizeau.transports.arq.stream.Pacer;
-import io.fizeau.transports.arq.stream.PieceSender;
 import io.fizeau.transports.arq.stream.RttEstimator;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
-import io.fizeau.transports.datagram.session.Memory;
+import io.fizeau.transports.arq.stream.SegmentSender;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.Deadlines;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.ReliabilityProtocol.Deadlines;
-import io.fizeau.transports.datagram.session.Wire;
-import io.fizeau.transports.datagram.session.Wire.WireNumber;
+import io.fizeau.transports.datagram.session.SequenceNumbers;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -20,105 +18,105 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this end sends: which piece next, when something is lost, and when to probe. A piece is unsent, in flight, lost or acknowledged; a
- * piece is lost when its latest packet is.
+ * Selective-repeat sender: transmission, loss detection and probing, with section numbers from RFC 9002. A segment is
+ * unsent, in flight, lost or acknowledged. It is lost when its latest packet is lost.
  */
-final class SelectiveSender extends PieceSender {
+final class SelectiveSender extends SegmentSender {
     private static final byte IN_FLIGHT = 1;
     private static final byte LOST = 2;
     private static final byte ACKNOWLEDGED = 3;
-    private static final int PERSISTENT_TIMEOUTS = 3; // kPersistentCongestionThreshold, section 7.6.1
-    private static final int MOST_DOUBLINGS = 16;
-    private static final long LONGEST_BACKED_OFF_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int PERSISTENT_CONGESTION_THRESHOLD = 3; // kPersistentCongestionThreshold, section 7.6.1
+    private static final int MAX_BACKOFF_COUNT = 16;
+    private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int BURST_DATAGRAMS = 10; // section 7.7: no more than the initial window
 
     private final SelectiveOptions options;
     private final SelectiveReceiver receiver;
     private final SentPackets packets;
-    private final long[] latestPacket; // of each piece that is held
-    private final byte[] state; // of each piece that is held
+    private final long[] latestPacket; // per queued segment
+    private final byte[] state; // per queued segment
     private final CongestionControl congestion;
     private final RttEstimator rtt;
-    private final Reordering reordering;
+    private final ReorderingThresholds reordering;
     private final int burstBytes;
-    private final Memory probe;
+    private final DatagramBuffer probe;
 
-    private @Nullable Pacer pacer; // from the first sending on: only then is the time known
+    private @Nullable Pacer pacer; // created on the first send, because it needs the time
     private boolean hasAcked;
-    private int lostPieces;
-    private long lostFrom; // no piece below is lost
+    private int lostSegments;
+    private long lostFrom; // no earlier segment is lost
     private long bytesInFlight;
-    private long greatestAcked; // packet number
-    private long lastAckedSentNs; // when the latest packet that is acknowledged was sent
+    private long largestAcked; // packet number
+    private long lastAckedSentNs; // send time of the latest acknowledged packet
     private boolean isWindowLimited;
     private long lossDeadlineNs = ReliabilityProtocol.NEVER;
-    private long probeBaseNs = ReliabilityProtocol.NEVER; // from when the probe time-out counts
-    private int timeouts; // in a row
-    private long paceDeadlineNs = ReliabilityProtocol.NEVER;
+    private long probeBaseNs = ReliabilityProtocol.NEVER; // start of the probe timeout
+    private int ptoCount; // consecutive probe timeouts
+    private long pacingDeadlineNs = ReliabilityProtocol.NEVER;
 
     SelectiveSender(
-            final MechanismContext context,
+            final ProtocolEnvironment context,
             final SelectiveOptions options,
             final int payloadBytes,
             final SelectiveReceiver receiver) {
-        super(context, SelectiveWire.DATA_HEADER_BYTES, payloadBytes);
-        final MechanismSettings settings = context.settings();
+        super(context, SelectiveCodec.DATA_HEADER_BYTES, payloadBytes);
+        final ProtocolSettings settings = context.settings();
         this.options = options;
         this.receiver = receiver;
-        this.packets = new SentPackets(2 * queue.capacity() + 64, settings.firstSent());
+        this.packets = new SentPackets(2 * queue.capacity() + 64, settings.initialSendSequence());
         this.latestPacket = new long[queue.capacity()];
         this.state = new byte[queue.capacity()];
-        final long windowBytes = (long) settings.roomInPieces() * settings.maxDatagramBytes();
+        final long windowBytes = (long) settings.receiveCapacitySegments() * settings.maxDatagramBytes();
         final long fixedBytes = options.inFlightDatagrams() == 0
                 ? windowBytes
                 : (long) options.inFlightDatagrams() * settings.maxDatagramBytes();
         this.congestion = options.congestion().create(settings.maxDatagramBytes(), fixedBytes, windowBytes);
         this.rtt = new RttEstimator(settings.initialRttNs());
-        this.reordering = new Reordering(settings.firstSent());
+        this.reordering = new ReorderingThresholds(settings.initialSendSequence());
         this.burstBytes = BURST_DATAGRAMS * settings.maxDatagramBytes();
-        this.probe = settings.memory(Wire.HEADER_BYTES + SelectiveWire.PROBE_BYTES);
-        this.lostFrom = nextNew;
-        this.greatestAcked = nextNew - 1;
+        this.probe = settings.allocate(DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PROBE_BYTES);
+        this.lostFrom = nextUnsent;
+        this.largestAcked = nextUnsent - 1;
     }
 
     @Override
-    protected long firstExtensible() {
-        return nextNew;
+    protected long firstAppendable() {
+        return nextUnsent;
     }
 
-    /** Sends what may be sent: what is lost first, then what is new. */
+    /** Sends retransmissions first, then new segments. */
     @Override
     public void transmit(final long nowNs) {
-        refusedNs = ReliabilityProtocol.NEVER;
+        socketBlockedNs = ReliabilityProtocol.NEVER;
         isWindowLimited = false;
-        paceDeadlineNs = ReliabilityProtocol.NEVER;
-        boolean goesOn = true;
-        while (goesOn) {
-            final boolean isRepair = lostPieces > 0;
-            if (!isRepair && nextNew >= Math.min(queue.end(), credit)) {
+        pacingDeadlineNs = ReliabilityProtocol.NEVER;
+        boolean hasMore = true;
+        while (hasMore) {
+            final boolean isRetransmission = lostSegments > 0;
+            if (!isRetransmission && nextUnsent >= Math.min(queue.end(), credit)) {
                 break;
             }
-            final long piece = isRepair ? firstLost() : nextNew;
-            final int bytes = SelectiveWire.DATA_HEADER_BYTES + queue.length(piece);
+            final long segment = isRetransmission ? firstLost() : nextUnsent;
+            final int bytes = SelectiveCodec.DATA_HEADER_BYTES + queue.length(segment);
             if (bytesInFlight > 0 && bytesInFlight + bytes > congestion.windowBytes()) {
                 isWindowLimited = true;
                 break;
             }
-            if (options.paces()) {
-                final Pacer paced = pacer(nowNs);
-                paced.onRate(nowNs, congestion.pacingBytesPerSecond(rtt.smoothedNs()));
-                final long sendNs = paced.nextSendNs(nowNs, bytes);
+            if (options.isPaced()) {
+                final Pacer currentPacer = pacer(nowNs);
+                currentPacer.setRate(nowNs, congestion.pacingBytesPerSecond(rtt.smoothedNs()));
+                final long sendNs = currentPacer.nextSendNs(nowNs, bytes);
                 if (sendNs - nowNs > 0) {
-                    paceDeadlineNs = sendNs;
-                    isWindowLimited = true; // it would be, without the pacing: RFC 9002 section 7.8
+                    pacingDeadlineNs = sendNs;
+                    isWindowLimited = true; // pacing-limited is not application-limited (section 7.8)
                     break;
                 }
             }
-            goesOn = sendPiece(piece, nowNs);
+            hasMore = sendSegment(segment, nowNs);
         }
-        if (bytesInFlight == 0 && timeouts == 0) {
-            // With nothing on the way only a closed credit keeps a timer: its opening may have been lost.
-            if (nextNew >= queue.end()) {
+        if (bytesInFlight == 0 && ptoCount == 0) {
+            // With nothing in flight, the timer runs only while credit is exhausted, in case the window update is lost.
+            if (nextUnsent >= queue.end()) {
                 probeBaseNs = ReliabilityProtocol.NEVER;
             } else if (probeBaseNs == ReliabilityProtocol.NEVER) {
                 probeBaseNs = nowNs;
@@ -127,12 +125,12 @@ final class SelectiveSender extends PieceSender {
     }
 
     private Pacer pacer(final long nowNs) {
-        Pacer paced = pacer;
-        if (paced == null) {
-            paced = new Pacer(nowNs, Pacer.UNLIMITED, burstBytes);
-            pacer = paced;
+        Pacer currentPacer = pacer;
+        if (currentPacer == null) {
+            currentPacer = new Pacer(nowNs, Pacer.UNLIMITED, burstBytes);
+            pacer = currentPacer;
         }
-        return paced;
+        return currentPacer;
     }
 
     private long firstLost() {
@@ -142,126 +140,130 @@ final class SelectiveSender extends PieceSender {
         return lostFrom;
     }
 
-    private boolean sendPiece(final long piece, final long nowNs) {
-        if (!packets.hasRoom()) {
-            giveUp(packets.lowest(), nowNs);
+    private boolean sendSegment(final long segment, final long nowNs) {
+        if (!packets.hasCapacity()) {
+            forceLoss(packets.lowest(), nowNs);
         }
-        final int body = queue.offset(piece) + Wire.HEADER_BYTES;
+        final int bodyOffset = queue.offset(segment) + DatagramHeaderCodec.HEADER_BYTES;
         final UnsafeBuffer view = queue.memory().view();
         final long packet = packets.next();
-        view.putInt(body + SelectiveWire.PACKET, (int) packet, ByteOrder.LITTLE_ENDIAN);
-        view.putInt(body + SelectiveWire.PIECE, (int) piece, ByteOrder.LITTLE_ENDIAN);
-        final int flags = receiver.putInto(view, body, nowNs);
-        final int payloadBytes = queue.length(piece);
-        final int bytes = SelectiveWire.DATA_HEADER_BYTES + payloadBytes;
-        if (!carrier.send(SelectiveWire.DATA, flags, queue.memory(), queue.offset(piece), bytes)) {
-            refusedNs = nowNs;
+        view.putInt(bodyOffset + SelectiveCodec.PACKET_NUMBER_OFFSET, (int) packet, ByteOrder.LITTLE_ENDIAN);
+        view.putInt(bodyOffset + SelectiveCodec.SEQUENCE_OFFSET, (int) segment, ByteOrder.LITTLE_ENDIAN);
+        final int flags = receiver.putPiggybackedAck(view, bodyOffset, nowNs);
+        final int payloadBytes = queue.length(segment);
+        final int bytes = SelectiveCodec.DATA_HEADER_BYTES + payloadBytes;
+        if (!output.send(SelectiveCodec.DATA, flags, queue.memory(), queue.offset(segment), bytes)) {
+            socketBlockedNs = nowNs;
             return false;
         }
         if (flags != 0) {
-            receiver.onCarried();
+            receiver.onAckPiggybacked();
         }
-        onSent(nowNs, piece, bytes);
-        if (piece == nextNew) {
-            nextNew++;
+        onSent(nowNs, segment, bytes);
+        if (segment == nextUnsent) {
+            nextUnsent++;
             counters.sent++;
-            trace.record(nowNs, Event.SENT, packet, piece, payloadBytes);
+            trace.record(nowNs, DatagramTraceEvent.SENT, packet, segment, payloadBytes);
         } else {
-            counters.resent++;
-            trace.record(nowNs, Event.RESENT, packet, piece, payloadBytes);
-            if (state[index(piece)] == LOST) {
-                lostPieces--;
+            counters.retransmitted++;
+            trace.record(nowNs, DatagramTraceEvent.RETRANSMITTED, packet, segment, payloadBytes);
+            if (state[index(segment)] == LOST) {
+                lostSegments--;
             }
         }
-        latestPacket[index(piece)] = packet;
-        state[index(piece)] = IN_FLIGHT;
+        latestPacket[index(segment)] = packet;
+        state[index(segment)] = IN_FLIGHT;
         return true;
     }
 
-    private void onSent(final long nowNs, final long piece, final int bytes) {
-        packets.add(nowNs, piece, bytes);
+    private void onSent(final long nowNs, final long segment, final int bytes) {
+        packets.add(nowNs, segment, bytes);
         bytesInFlight += bytes;
         probeBaseNs = nowNs;
         congestion.onSent(nowNs, bytes, bytesInFlight);
-        if (options.paces()) {
+        if (options.isPaced()) {
             pacer(nowNs).onSent(nowNs, bytes);
         }
     }
 
-    /** Begins to read an acknowledgement: the credit and the greatest number in it. False if it cannot be. */
-    boolean isPossible(final long greatest) {
-        return greatest < packets.next();
+    /** Returns whether the packet number has been sent, so that an ACK of it is valid. */
+    boolean wasSent(final long largest) {
+        return largest < packets.next();
     }
 
-    /** The packet number that stands in a datagram. */
-    long packetAt(final DirectBuffer buffer, final int index) {
-        return WireNumber.read(buffer, index, packets.next());
+    /** Reads a truncated packet number and expands it to 64 bits. */
+    long readPacketNumber(final DirectBuffer buffer, final int index) {
+        return SequenceNumbers.read(buffer, index, packets.next());
     }
 
-    void onCredit(final int wire) {
-        final long seen = WireNumber.expand(wire, credit);
-        // Beyond what one window allows it was made up.
-        if (seen > credit && seen < nextNew + 2L * queue.capacity()) {
-            credit = seen;
+    void onCredit(final int truncatedCredit) {
+        final long newCredit = SequenceNumbers.expand(truncatedCredit, credit);
+        // Ignore credit that no valid peer could have granted.
+        if (newCredit > credit && newCredit < nextUnsent + 2L * queue.capacity()) {
+            credit = newCredit;
         }
     }
 
-    /** A range of packet numbers has come. */
-    void onRange(final long low, final long high, final long greatest, final long heldNs, final long nowNs) {
-        final long lowest = Math.max(low, packets.oldestOpen());
+    /** Processes one ACK range, with inclusive bounds. */
+    void onAckRange(final long low, final long high, final long largest, final long ackDelayNs, final long nowNs) {
+        final long lowest = Math.max(low, packets.oldestUnresolved());
         for (long packet = Math.min(high, packets.next() - 1); packet >= lowest; packet--) {
-            final byte was = packets.state(packet);
-            if (was == SentPackets.IN_FLIGHT || was == SentPackets.LOST) {
-                onAcknowledged(packet, was, packet == greatest, heldNs, nowNs);
+            final byte previousState = packets.state(packet);
+            if (previousState == SentPackets.IN_FLIGHT || previousState == SentPackets.LOST) {
+                onAcknowledged(packet, previousState, packet == largest, ackDelayNs, nowNs);
             }
         }
-        greatestAcked = Math.max(greatestAcked, greatest);
+        largestAcked = Math.max(largestAcked, largest);
     }
 
     private void onAcknowledged(
-            final long packet, final byte was, final boolean isGreatest, final long heldNs, final long nowNs) {
+            final long packet,
+            final byte previousState,
+            final boolean isLargest,
+            final long ackDelayNs,
+            final long nowNs) {
         packets.state(packet, SentPackets.ACKNOWLEDGED);
         final long sentNs = packets.sentNs(packet);
         final int bytes = packets.bytes(packet);
-        if (isGreatest) {
-            rtt.onSample(nowNs - sentNs, heldNs, options.maxAckDelayNs());
+        if (isLargest) {
+            rtt.onSample(nowNs - sentNs, ackDelayNs, options.maxAckDelayNs());
         }
         reordering.onAcknowledged(packet, nowNs - sentNs, rtt, options.granularityNs());
         if (!hasAcked || sentNs - lastAckedSentNs > 0) {
             hasAcked = true;
             lastAckedSentNs = sentNs;
         }
-        timeouts = 0;
-        if (was == SentPackets.IN_FLIGHT) {
+        ptoCount = 0;
+        if (previousState == SentPackets.IN_FLIGHT) {
             bytesInFlight -= bytes;
             congestion.onAcknowledged(nowNs, bytes, sentNs, isWindowLimited, rtt);
         } else {
             congestion.onSpuriousLoss(nowNs, bytes, sentNs);
         }
-        final long piece = packets.piece(packet);
-        if (piece == SentPackets.NO_PIECE) {
+        final long segment = packets.segment(packet);
+        if (segment == SentPackets.NO_SEGMENT) {
             return;
         }
-        final int at = index(piece);
-        if (piece < queue.first() || state[at] == ACKNOWLEDGED) {
-            counters.spurious++; // another packet had brought the piece: one of the two was not needed
+        final int slot = index(segment);
+        if (segment < queue.first() || state[slot] == ACKNOWLEDGED) {
+            counters.spurious++; // another packet had already delivered the segment
             return;
         }
-        if (state[at] == LOST) {
-            lostPieces--;
+        if (state[slot] == LOST) {
+            lostSegments--;
         }
-        state[at] = ACKNOWLEDGED;
-        trace.record(nowNs, Event.ACKNOWLEDGED, packet, piece, queue.length(piece));
+        state[slot] = ACKNOWLEDGED;
+        trace.record(nowNs, DatagramTraceEvent.ACKNOWLEDGED, packet, segment, queue.length(segment));
     }
 
-    /** Ends the reading of an acknowledgement: frees what is done, finds what is lost, and sends on. */
+    /** Completes an ACK: releases acknowledged segments, detects losses and resumes sending. */
     void onAckEnd(final long nowNs) {
         final long first = firstUnacknowledged();
         if (first > queue.first()) {
             queue.release(first);
             lostFrom = Math.max(lostFrom, first);
         }
-        reordering.onAckEnd(greatestAcked);
+        reordering.onAckEnd(largestAcked);
         detectLost(nowNs);
         if (bytesInFlight == 0) {
             probeBaseNs = ReliabilityProtocol.NEVER;
@@ -269,19 +271,19 @@ final class SelectiveSender extends PieceSender {
         transmit(nowNs);
     }
 
-    /** RFC 9002 section 6.1, and appendix A.10. */
+    /** Detects lost packets (RFC 9002 section 6.1 and appendix A.10). */
     private void detectLost(final long nowNs) {
         lossDeadlineNs = ReliabilityProtocol.NEVER;
-        final long lossDelayNs = reordering.delayNs(rtt, options.granularityNs());
+        final long lossDelayNs = reordering.lossDelayNs(rtt, options.granularityNs());
         long lostBytes = 0;
         long earliestNs = 0;
         long latestNs = 0;
-        for (long packet = packets.oldestInFlight(); packet < greatestAcked; packet++) {
+        for (long packet = packets.oldestInFlight(); packet < largestAcked; packet++) {
             if (packets.state(packet) != SentPackets.IN_FLIGHT) {
                 continue;
             }
             final long sentNs = packets.sentNs(packet);
-            if (packet <= greatestAcked - reordering.packets() || nowNs - sentNs >= lossDelayNs) {
+            if (packet <= largestAcked - reordering.packetThreshold() || nowNs - sentNs >= lossDelayNs) {
                 earliestNs = lostBytes == 0 ? sentNs : earliestNs;
                 latestNs = sentNs;
                 lostBytes += packets.bytes(packet);
@@ -293,16 +295,16 @@ final class SelectiveSender extends PieceSender {
         if (lostBytes > 0) {
             reordering.onLost(latestNs, nowNs);
             congestion.onLost(nowNs, lostBytes, latestNs);
-            final long persistentNs =
-                    PERSISTENT_TIMEOUTS * rtt.probeTimeoutNs(options.granularityNs(), options.maxAckDelayNs());
+            final long persistentNs = PERSISTENT_CONGESTION_THRESHOLD
+                    * rtt.probeTimeoutNs(options.granularityNs(), options.maxAckDelayNs());
             if (latestNs - earliestNs > persistentNs && (!hasAcked || lastAckedSentNs - earliestNs <= 0)) {
                 congestion.onPersistentCongestion(nowNs);
-                rtt.restartMinimum();
+                rtt.resetMinRtt();
             }
         }
     }
 
-    private void giveUp(final long packet, final long nowNs) {
+    private void forceLoss(final long packet, final long nowNs) {
         onLost(packet, nowNs);
         congestion.onLost(nowNs, packets.bytes(packet), packets.sentNs(packet));
     }
@@ -310,16 +312,16 @@ final class SelectiveSender extends PieceSender {
     private void onLost(final long packet, final long nowNs) {
         packets.state(packet, SentPackets.LOST);
         bytesInFlight -= packets.bytes(packet);
-        final long piece = packets.piece(packet);
-        if (piece == SentPackets.NO_PIECE || piece < queue.first()) {
+        final long segment = packets.segment(packet);
+        if (segment == SentPackets.NO_SEGMENT || segment < queue.first()) {
             return;
         }
-        trace.record(nowNs, Event.LOST, packet, piece, queue.length(piece));
-        final int at = index(piece);
-        if (latestPacket[at] == packet && state[at] == IN_FLIGHT) {
-            state[at] = LOST;
-            lostPieces++;
-            lostFrom = Math.min(lostFrom, piece);
+        trace.record(nowNs, DatagramTraceEvent.LOST, packet, segment, queue.length(segment));
+        final int slot = index(segment);
+        if (latestPacket[slot] == packet && state[slot] == IN_FLIGHT) {
+            state[slot] = LOST;
+            lostSegments++;
+            lostFrom = Math.min(lostFrom, segment);
         }
     }
 
@@ -328,60 +330,69 @@ final class SelectiveSender extends PieceSender {
         if (Deadlines.isDue(lossDeadlineNs, nowNs)) {
             detectLost(nowNs);
         } else if (Deadlines.isDue(probeDeadlineNs(), nowNs)) {
-            timeouts++;
+            ptoCount++;
             counters.timeouts++;
-            trace.record(nowNs, Event.TIMEOUT, -1, queue.first(), timeouts);
+            trace.record(nowNs, DatagramTraceEvent.TIMEOUT, -1, queue.first(), ptoCount);
             probe(nowNs);
         }
         transmit(nowNs);
     }
 
-    /** Something that the peer must answer: the oldest piece that may be lost and the newest, else a question. Section 6.2.4. */
+    /**
+     * Sends the oldest and newest unacknowledged segments as probes, or a window probe if there are none (section
+     * 6.2.4).
+     */
     private void probe(final long nowNs) {
         final long oldest = firstUnacknowledged();
-        if (oldest < nextNew) {
+        if (oldest < nextUnsent) {
             final long newest = lastUnacknowledged();
-            if (sendPiece(oldest, nowNs) && newest > oldest) {
-                sendPiece(newest, nowNs);
+            if (sendSegment(oldest, nowNs) && newest > oldest) {
+                sendSegment(newest, nowNs);
             }
         } else {
-            sendQuestion(nowNs);
+            sendWindowProbe(nowNs);
         }
-        if (refusedNs != ReliabilityProtocol.NEVER) {
+        if (socketBlockedNs != ReliabilityProtocol.NEVER) {
             probeBaseNs = nowNs;
         }
     }
 
     private long firstUnacknowledged() {
-        long piece = queue.first();
-        while (piece < nextNew && state[index(piece)] == ACKNOWLEDGED) {
-            piece++;
+        long segment = queue.first();
+        while (segment < nextUnsent && state[index(segment)] == ACKNOWLEDGED) {
+            segment++;
         }
-        return piece;
+        return segment;
     }
 
     private long lastUnacknowledged() {
-        long piece = nextNew - 1;
-        while (state[index(piece)] == ACKNOWLEDGED) {
-            piece--;
+        long segment = nextUnsent - 1;
+        while (state[index(segment)] == ACKNOWLEDGED) {
+            segment--;
         }
-        return piece;
+        return segment;
     }
 
-    private void sendQuestion(final long nowNs) {
-        if (!packets.hasRoom()) {
-            giveUp(packets.lowest(), nowNs);
+    private void sendWindowProbe(final long nowNs) {
+        if (!packets.hasCapacity()) {
+            forceLoss(packets.lowest(), nowNs);
         }
         final UnsafeBuffer view = probe.view();
-        view.putInt(Wire.HEADER_BYTES + SelectiveWire.PACKET, (int) packets.next(), ByteOrder.LITTLE_ENDIAN);
-        view.putInt(Wire.HEADER_BYTES + SelectiveWire.PIECE, (int) nextNew, ByteOrder.LITTLE_ENDIAN);
-        receiver.putCredit(view, Wire.HEADER_BYTES);
-        final int bytes = Wire.HEADER_BYTES + SelectiveWire.PROBE_BYTES;
-        if (carrier.send(SelectiveWire.PROBE, 0, probe, 0, bytes)) {
-            onSent(nowNs, SentPackets.NO_PIECE, bytes);
+        view.putInt(
+                DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PACKET_NUMBER_OFFSET,
+                (int) packets.next(),
+                ByteOrder.LITTLE_ENDIAN);
+        view.putInt(
+                DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.SEQUENCE_OFFSET,
+                (int) nextUnsent,
+                ByteOrder.LITTLE_ENDIAN);
+        receiver.putCredit(view, DatagramHeaderCodec.HEADER_BYTES);
+        final int bytes = DatagramHeaderCodec.HEADER_BYTES + SelectiveCodec.PROBE_BYTES;
+        if (output.send(SelectiveCodec.PROBE, 0, probe, 0, bytes)) {
+            onSent(nowNs, SentPackets.NO_SEGMENT, bytes);
             counters.probesSent++;
         } else {
-            refusedNs = nowNs;
+            socketBlockedNs = nowNs;
         }
     }
 
@@ -390,14 +401,14 @@ final class SelectiveSender extends PieceSender {
             return ReliabilityProtocol.NEVER;
         }
         final long timeoutNs = rtt.probeTimeoutNs(options.granularityNs(), options.maxAckDelayNs());
-        final long backedOffNs = timeoutNs << Math.min(timeouts, MOST_DOUBLINGS);
-        return probeBaseNs + Math.max(timeoutNs, Math.min(backedOffNs, LONGEST_BACKED_OFF_NS));
+        final long backedOffNs = timeoutNs << Math.min(ptoCount, MAX_BACKOFF_COUNT);
+        return probeBaseNs + Math.max(timeoutNs, Math.min(backedOffNs, MAX_BACKOFF_NS));
     }
 
     @Override
-    protected long timerNs() {
+    protected long timerDeadlineNs() {
         final long timerNs = lossDeadlineNs == ReliabilityProtocol.NEVER ? probeDeadlineNs() : lossDeadlineNs;
-        return Deadlines.earlier(timerNs, paceDeadlineNs);
+        return Deadlines.earlier(timerNs, pacingDeadlineNs);
     }
 
     RttEstimator rtt() {

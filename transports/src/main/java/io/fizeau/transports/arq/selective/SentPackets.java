@@ -3,78 +3,78 @@ package io.fizeau.transports.arq.selective;
 import org.agrona.BitUtil;
 
 /**
- * What is known of each packet number sent of late: when, how long, which piece, and what became of it. Bounded: a number that is so old
- * that its place is needed is forgotten. Used by one thread; allocates nothing.
+ * Ring buffer of the send time, size, segment and state of recent packets. The oldest entry is overwritten when its
+ * slot is needed. Not thread-safe; allocation-free.
  */
 final class SentPackets {
-    static final long NO_PIECE = -1;
-    static final byte FORGOTTEN = 0;
+    static final long NO_SEGMENT = -1;
+    static final byte UNTRACKED = 0;
     static final byte IN_FLIGHT = 1;
     static final byte LOST = 2;
     static final byte ACKNOWLEDGED = 3;
 
     private final int mask;
     private final long[] sentNs;
-    private final long[] piece;
+    private final long[] segment;
     private final int[] bytes;
     private final byte[] state;
     private long next;
     private long oldestInFlight; // no number below is in flight
-    private long oldestOpen;
+    private long oldestUnresolved;
 
     SentPackets(final int capacity, final long first) {
         final int size = BitUtil.findNextPositivePowerOfTwo(capacity);
         mask = size - 1;
         sentNs = new long[size];
-        piece = new long[size];
+        segment = new long[size];
         bytes = new int[size];
         state = new byte[size];
         next = first;
         oldestInFlight = first;
-        oldestOpen = first;
+        oldestUnresolved = first;
     }
 
     long next() {
         return next;
     }
 
-    /** Whether the next number's place is free of one that is still in flight. */
-    boolean hasRoom() {
+    /** Returns whether the next packet can be added without overwriting one in flight. */
+    boolean hasCapacity() {
         return state[index(next)] != IN_FLIGHT;
     }
 
-    /** Takes the next number. */
-    void add(final long nowNs, final long pieceNumber, final int datagramBytes) {
-        final int at = index(next);
-        sentNs[at] = nowNs;
-        piece[at] = pieceNumber;
-        bytes[at] = datagramBytes;
-        state[at] = IN_FLIGHT;
+    /** Records a packet under the next packet number. */
+    void add(final long nowNs, final long segmentNumber, final int datagramBytes) {
+        final int slot = index(next);
+        sentNs[slot] = nowNs;
+        segment[slot] = segmentNumber;
+        bytes[slot] = datagramBytes;
+        state[slot] = IN_FLIGHT;
         next++;
     }
 
-    /** What became of a number. */
-    byte state(final long number) {
-        return number >= next || number < next - state.length ? FORGOTTEN : state[index(number)];
+    /** Returns the state of a packet. */
+    byte state(final long packetNumber) {
+        return packetNumber >= next || packetNumber < next - state.length ? UNTRACKED : state[index(packetNumber)];
     }
 
-    void state(final long number, final byte newState) {
-        state[index(number)] = newState;
+    void state(final long packetNumber, final byte newState) {
+        state[index(packetNumber)] = newState;
     }
 
-    long sentNs(final long number) {
-        return sentNs[index(number)];
+    long sentNs(final long packetNumber) {
+        return sentNs[index(packetNumber)];
     }
 
-    long piece(final long number) {
-        return piece[index(number)];
+    long segment(final long packetNumber) {
+        return segment[index(packetNumber)];
     }
 
-    int bytes(final long number) {
-        return bytes[index(number)];
+    int bytes(final long packetNumber) {
+        return bytes[index(packetNumber)];
     }
 
-    /** The lowest number that is known. */
+    /** Returns the lowest packet number that is still tracked. */
     long lowest() {
         return next - state.length;
     }
@@ -87,16 +87,18 @@ final class SentPackets {
         return oldestInFlight;
     }
 
-    /** The lowest number of which an acknowledgement would tell something: in flight, or lost not long ago. */
-    long oldestOpen() {
-        oldestOpen = Math.max(oldestOpen, next - state.length / 2);
-        while (oldestOpen < next && state[index(oldestOpen)] != IN_FLIGHT && state[index(oldestOpen)] != LOST) {
-            oldestOpen++;
+    /** Returns the lowest packet number that an ACK can still affect: in flight or recently lost. */
+    long oldestUnresolved() {
+        oldestUnresolved = Math.max(oldestUnresolved, next - state.length / 2);
+        while (oldestUnresolved < next
+                && state[index(oldestUnresolved)] != IN_FLIGHT
+                && state[index(oldestUnresolved)] != LOST) {
+            oldestUnresolved++;
         }
-        return Math.min(oldestOpen, oldestInFlight());
+        return Math.min(oldestUnresolved, oldestInFlight());
     }
 
-    private int index(final long number) {
-        return (int) number & mask;
+    private int index(final long packetNumber) {
+        return (int) packetNumber & mask;
     }
 }

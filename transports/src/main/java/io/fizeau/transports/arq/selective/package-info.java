@@ -1,4 +1,4 @@
-/** {@code arq-selective}: selective repeat with loss detection, probes and congestion control, after RFC 9002. */
+/** {@code arq-selective}: selective repeat with the loss detection, probes and congestion control of RFC 9002. */
 @NullMarked
 package io.fizeau.transports.arq.selective;
 

@@ -3,100 +3,94 @@ package io.fizeau.transports.arq.stream;
 import io.fizeau.core.error.TransportException;
 
 /**
- * Says when the next datagram may leave so that they do not leave all at once (RFC 9002 section 7.7): a token bucket. In any time t at
- * a constant rate no more than {@code rate t + burst} bytes leave, and a sender that always waits just as long as it must sends at the
- * rate exactly: credit is counted in billionths of a byte, the product of a byte rate and ns, so that nothing is rounded off.
+ * Token-bucket pacer (RFC 9002 section 7.7). At a constant rate, at most {@code rate * t + burst} bytes are sent in any
+ * interval t. Tokens are counted in billionths of a byte (byte rate times ns), so there is no rounding drift.
  *
- * <p>All times are those of {@link System#nanoTime()} or any other count of ns: compare them by their difference. The bucket is full
- * at first. For one thread; allocates nothing.
+ * <p>Times are monotonic nanoseconds, such as those of {@link System#nanoTime()}, and are compared by difference. The
+ * bucket starts full. Not thread-safe; allocation-free.
  */
 public final class Pacer {
-    /** The rate that does not limit. */
+    /** The rate that disables pacing. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** The greatest burst, 1 GiB. */
+    /** The max burst size, 1 GiB. */
     public static final int MAX_BURST_BYTES = 1 << 30;
 
     private static final long BILLION = 1_000_000_000L;
-    /** What was sent in spite of the pacer is remembered up to here. More would overflow. */
-    private static final long MOST_DEBT = Integer.MAX_VALUE * BILLION;
+    /** The max token debt from sends ahead of schedule. More would overflow. */
+    private static final long MAX_DEBT = Integer.MAX_VALUE * BILLION;
 
     private final long capacity;
     private long bytesPerSecond;
-    private long credit;
-    private long creditNs;
+    private long tokens;
+    private long refillNs;
 
     /**
-     * A pacer with a full bucket.
+     * Creates a pacer with a full bucket.
      *
-     * @param nowNs the time.
-     * @param bytesPerSecond the rate, 1 or more, {@link #UNLIMITED} for none; what is less counts as 1.
-     * @param burstBytes how much may leave at once, 1 to {@link #MAX_BURST_BYTES}; at least a datagram.
-     * @throws TransportException if the burst is out of range.
+     * @param bytesPerSecond the rate, or {@link #UNLIMITED}. Values below 1 count as 1.
+     * @param burstBytes the bucket size, 1 to {@link #MAX_BURST_BYTES}. It should hold at least one datagram.
+     * @throws TransportException if the burst size is out of range.
      */
     public Pacer(final long nowNs, final long bytesPerSecond, final int burstBytes) {
         TransportException.requireWithin("burstBytes", burstBytes, 1, MAX_BURST_BYTES);
         this.capacity = burstBytes * BILLION;
         this.bytesPerSecond = Math.max(1, bytesPerSecond);
-        this.credit = capacity;
-        this.creditNs = nowNs;
+        this.tokens = capacity;
+        this.refillNs = nowNs;
     }
 
     /**
-     * Sets the rate from now on. What has been saved up until now, at the old rate, remains.
+     * Sets the rate. Tokens accumulated at the old rate are kept.
      *
-     * @param nowNs the time.
-     * @param newBytesPerSecond the rate, 1 or more, {@link #UNLIMITED} for none; what is less counts as 1.
+     * @param newBytesPerSecond the rate, or {@link #UNLIMITED}. Values below 1 count as 1.
      */
-    public void onRate(final long nowNs, final long newBytesPerSecond) {
-        fill(nowNs);
+    public void setRate(final long nowNs, final long newBytesPerSecond) {
+        refill(nowNs);
         bytesPerSecond = Math.max(1, newBytesPerSecond);
     }
 
     /**
-     * When a datagram may leave, if nothing else leaves before it.
+     * Returns the earliest time, now or later, at which the next datagram may be sent.
      *
-     * @param nowNs the time.
-     * @param bytes its size, 0 or more. One larger than the burst waits for a full bucket and leaves a debt.
-     * @return now or later, in ns.
+     * @param bytes its size, at least 0. A datagram larger than the burst waits for a full bucket and leaves a debt.
      */
     public long nextSendNs(final long nowNs, final int bytes) {
-        final long missing = Math.min(bytes * BILLION, capacity) - creditAt(nowNs);
-        if (missing <= 0 || bytesPerSecond == UNLIMITED) {
+        final long deficit = Math.min(bytes * BILLION, capacity) - tokensAt(nowNs);
+        if (deficit <= 0 || bytesPerSecond == UNLIMITED) {
             return nowNs;
         }
-        final long sinceNs = nowNs - creditNs > 0 ? nowNs : creditNs;
-        return sinceNs + (missing - 1) / bytesPerSecond + 1;
+        final long sinceNs = nowNs - refillNs > 0 ? nowNs : refillNs;
+        return sinceNs + (deficit - 1) / bytesPerSecond + 1;
     }
 
     /**
-     * A datagram leaves. It may do so before its time, such as a probe; those after it wait the longer.
+     * Records a send. A datagram such as a probe may be sent early, which delays later ones.
      *
-     * @param nowNs the time.
-     * @param bytes its size, 0 or more.
+     * @param bytes its size, at least 0.
      */
     public void onSent(final long nowNs, final int bytes) {
-        fill(nowNs);
+        refill(nowNs);
         if (bytesPerSecond != UNLIMITED) {
-            credit = Math.max(-MOST_DEBT, credit - bytes * BILLION);
+            tokens = Math.max(-MAX_DEBT, tokens - bytes * BILLION);
         }
     }
 
-    private void fill(final long nowNs) {
-        credit = creditAt(nowNs);
-        if (nowNs - creditNs > 0) {
-            creditNs = nowNs;
+    private void refill(final long nowNs) {
+        tokens = tokensAt(nowNs);
+        if (nowNs - refillNs > 0) {
+            refillNs = nowNs;
         }
     }
 
-    /** Of the 128 bits of the product only the low 63 matter: more than those fill any bucket. */
-    private long creditAt(final long nowNs) {
-        final long elapsedNs = nowNs - creditNs;
+    /** Returns the tokens at the given time. A product that overflows 63 bits fills any bucket. */
+    private long tokensAt(final long nowNs) {
+        final long elapsedNs = nowNs - refillNs;
         if (elapsedNs <= 0) {
-            return credit;
+            return tokens;
         }
-        final long earned = elapsedNs * bytesPerSecond;
-        final boolean isMore = earned < 0 || Math.multiplyHigh(elapsedNs, bytesPerSecond) != 0;
-        return isMore || earned >= capacity - credit ? capacity : credit + earned;
+        final long newTokens = elapsedNs * bytesPerSecond;
+        final boolean isOverflow = newTokens < 0 || Math.multiplyHigh(elapsedNs, bytesPerSecond) != 0;
+        return isOverflow || newTokens >= capacity - tokens ? capacity : tokens + newTokens;
     }
 }

@@ -1,10 +1,9 @@
 package io.fizeau.transports.arq.stream;
 
-import io.fizeau.transports.arq.stream.SendQueue.Repetitions;
-import io.fizeau.transports.datagram.session.DatagramSender;
 import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.ProtocolContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.BitUtil;
@@ -12,43 +11,43 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Pieces that came, in whatever order, and the messages in them, in order and once. A piece that comes when it is due is handed out from
- * where it lies; others are kept, as many as there is room for and no more.
+ * Reorders segments and delivers their messages in order, exactly once. An in-order segment is delivered without
+ * copying; others are buffered, up to the receive window.
  *
- * <p>Used by one thread. Allocates nothing once the longest message that comes in pieces has come.
+ * <p>Not thread-safe. Allocates only to grow the reassembly buffer.
  */
 public final class ReceiveQueue {
     private static final int NO_MESSAGE = -1;
 
-    private final DatagramSender carrier;
+    private final ProtocolContext output;
     private final DatagramTrace trace;
     private final int payloadBytes;
     private final int maxMessageBytes;
     private final int mask;
     private final UnsafeBuffer slots;
-    private final int[] lengths; // -1: nothing there
-    private final UnsafeBuffer assembly = new UnsafeBuffer(new byte[0]);
+    private final int[] lengths; // -1 for an empty slot
+    private final UnsafeBuffer reassemblyBuffer = new UnsafeBuffer(new byte[0]);
 
-    private long next; // the first piece not wholly handed out
-    private long missing; // the first piece that has not come
-    private long highest; // one beyond the last piece that has come
-    private int consumed; // bytes of the piece next that are handed out
-    private int messageBytes = NO_MESSAGE; // of a message in several pieces, else NO_MESSAGE
+    private long nextToDeliver; // first segment not fully delivered
+    private long nextExpected; // first segment not yet received
+    private long receivedEnd; // highest segment received, plus 1
+    private int consumed; // bytes already delivered of segment nextToDeliver
+    private int messageBytes = NO_MESSAGE; // length of the message being reassembled
     private int assembledBytes;
-    private boolean isGarbage;
-    private boolean isRefused; // until the next deliver, so that a refused message is not offered at each piece
-    private long messages; // that were handed out
+    private boolean isMalformed;
+    private boolean
+            isBackPressured; // until the next deliver(), so that a rejected message is not retried for each segment
+    private long deliveredCount;
 
     /**
-     * Makes room for a window of pieces.
+     * Allocates one receive window.
      *
-     * @param context takes the messages.
-     * @param payloadBytes the longest payload of a piece.
+     * @param payloadBytes the max segment payload.
      */
-    public ReceiveQueue(final MechanismContext context, final int payloadBytes) {
-        final int capacity = context.settings().roomInPieces();
-        final long firstNumber = context.settings().firstReceived();
-        this.carrier = context.carrier();
+    public ReceiveQueue(final ProtocolEnvironment context, final int payloadBytes) {
+        final int capacity = context.settings().receiveCapacitySegments();
+        final long initialSequence = context.settings().initialReceiveSequence();
+        this.output = context.sender();
         this.trace = context.trace();
         this.payloadBytes = payloadBytes;
         this.maxMessageBytes = context.settings().maxMessageBytes();
@@ -56,118 +55,88 @@ public final class ReceiveQueue {
         this.slots = new UnsafeBuffer(new byte[Math.multiplyExact(capacity, payloadBytes)]);
         this.lengths = new int[capacity];
         Arrays.fill(lengths, -1);
-        this.next = firstNumber;
-        this.missing = firstNumber;
-        this.highest = firstNumber;
+        this.nextToDeliver = initialSequence;
+        this.nextExpected = initialSequence;
+        this.receivedEnd = initialSequence;
     }
 
     /**
-     * A piece came that is missing, and for which there is room. Hands out what is in order now.
+     * Accepts a new segment within the receive window and delivers all in-order messages.
      *
-     * @param number its number.
-     * @param buffer where its payload lies.
-     * @param offset where it begins.
-     * @param length its bytes.
-     * @param nowNs the time.
-     * @return false if no peer of this protocol sends such a piece: a message with a length out of range.
+     * @return false if the segment is malformed: its length or a message length is out of range.
      */
     public boolean accept(
-            final long number, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+            final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (length > payloadBytes || length == 0) {
             return false;
         }
-        highest = Math.max(highest, number + 1);
-        if (number == missing && next == missing) {
-            missing++;
-            final int taken = parse(buffer, offset, length, 0, nowNs);
-            if (taken == length) {
-                next++;
+        receivedEnd = Math.max(receivedEnd, sequence + 1);
+        if (sequence == nextExpected && nextToDeliver == nextExpected) {
+            nextExpected++;
+            final int parsedBytes = parse(buffer, offset, length, 0, nowNs);
+            if (parsedBytes == length) {
+                nextToDeliver++;
                 consumed = 0;
             } else {
-                store(number, buffer, offset, length);
-                consumed = taken;
-                isRefused = true;
+                store(sequence, buffer, offset, length);
+                consumed = parsedBytes;
+                isBackPressured = true;
             }
         } else {
-            store(number, buffer, offset, length);
+            store(sequence, buffer, offset, length);
         }
-        while (missing < highest && lengths[index(missing)] >= 0) {
-            missing++;
+        while (nextExpected < receivedEnd && lengths[index(nextExpected)] >= 0) {
+            nextExpected++;
         }
-        if (!isRefused) {
+        if (!isBackPressured) {
             deliver(nowNs);
         }
-        return !isGarbage;
+        return !isMalformed;
     }
 
-    /**
-     * Hands out what is in order and was not taken before.
-     *
-     * @param nowNs the time.
-     */
+    /** Delivers the pending in-order messages. */
     public void deliver(final long nowNs) {
-        isRefused = false;
-        while (next < missing && !isGarbage) {
-            final int at = index(next);
-            final int length = lengths[at];
-            consumed = parse(slots, at * payloadBytes, length, consumed, nowNs);
+        isBackPressured = false;
+        while (nextToDeliver < nextExpected && !isMalformed) {
+            final int slot = index(nextToDeliver);
+            final int length = lengths[slot];
+            consumed = parse(slots, slot * payloadBytes, length, consumed, nowNs);
             if (consumed < length) {
-                isRefused = true;
+                isBackPressured = true;
                 return;
             }
-            lengths[at] = -1;
+            lengths[slot] = -1;
             consumed = 0;
-            next++;
+            nextToDeliver++;
         }
     }
 
-    /**
-     * Whether pieces in order wait for the user.
-     *
-     * @return true if so.
-     */
+    /** Returns whether in-order segments await delivery. */
     public boolean hasUndelivered() {
-        return next < missing;
+        return nextToDeliver < nextExpected;
     }
 
-    /**
-     * Whether a piece has come.
-     *
-     * @param number its number.
-     * @return true if it is kept or handed out.
-     */
-    public boolean has(final long number) {
-        return number < missing || (number < highest && lengths[index(number)] >= 0);
+    /** Returns whether the segment is buffered or was delivered. */
+    public boolean contains(final long sequence) {
+        return sequence < nextExpected || (sequence < receivedEnd && lengths[index(sequence)] >= 0);
     }
 
-    /**
-     * The first piece that has not come.
-     *
-     * @return its number.
-     */
-    public long missing() {
-        return missing;
+    /** Returns the sequence number of the first segment not yet received. */
+    public long nextExpected() {
+        return nextExpected;
     }
 
-    /**
-     * One beyond the last piece that has come.
-     *
-     * @return a number of at least {@link #missing()}.
-     */
-    public long highest() {
-        return highest;
+    /** Returns the highest sequence number received plus 1, which is at least {@link #nextExpected()}. */
+    public long receivedEnd() {
+        return receivedEnd;
     }
 
-    /**
-     * The first number for which there is no room.
-     *
-     * @return a number that does not fall.
-     */
+    /** Returns the first sequence number beyond the receive window. It never decreases. */
     public long credit() {
-        return next + lengths.length;
+        return nextToDeliver + lengths.length;
     }
 
-    /** Reads a piece from an offset within on; returns how far it got. */
+    /** Delivers the messages of a segment, starting at position {@code from}, and returns the position reached. */
     private int parse(final DirectBuffer buffer, final int offset, final int length, final int from, final long nowNs) {
         int position = from;
         while (position < length) {
@@ -175,23 +144,23 @@ public final class ReceiveQueue {
                 final int body = position + SendQueue.LENGTH_BYTES;
                 final int bytes = body > length ? -1 : buffer.getInt(offset + position, ByteOrder.LITTLE_ENDIAN);
                 if (bytes < 0 || bytes > maxMessageBytes) {
-                    isGarbage = true;
+                    isMalformed = true;
                     return position;
                 }
                 if (bytes <= length - body) {
-                    if (!handOut(buffer, offset + body, bytes, nowNs)) {
+                    if (!deliverMessage(buffer, offset + body, bytes, nowNs)) {
                         return position;
                     }
                     position = body + bytes;
                     continue;
                 }
-                begin(bytes);
+                beginReassembly(bytes);
                 position = body;
             }
             final int count = Math.min(messageBytes - assembledBytes, length - position);
-            assembly.putBytes(assembledBytes, buffer, offset + position, count);
+            reassemblyBuffer.putBytes(assembledBytes, buffer, offset + position, count);
             if (assembledBytes + count == messageBytes) {
-                if (!handOut(assembly, 0, messageBytes, nowNs)) {
+                if (!deliverMessage(reassemblyBuffer, 0, messageBytes, nowNs)) {
                     return position;
                 }
                 messageBytes = NO_MESSAGE;
@@ -204,83 +173,29 @@ public final class ReceiveQueue {
         return position;
     }
 
-    private boolean handOut(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        if (!carrier.deliver(buffer, offset, length)) {
+    private boolean deliverMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        if (!output.deliver(buffer, offset, length)) {
             return false;
         }
-        trace.record(nowNs, Event.DELIVERED, messages++, -1, length);
+        trace.record(nowNs, DatagramTraceEvent.DELIVERED, deliveredCount++, -1, length);
         return true;
     }
 
-    private void begin(final int bytes) {
+    private void beginReassembly(final int bytes) {
         messageBytes = bytes;
         assembledBytes = 0;
-        if (assembly.capacity() < bytes) {
-            assembly.wrap(new byte[Math.min(maxMessageBytes, BitUtil.findNextPositivePowerOfTwo(bytes))]);
+        if (reassemblyBuffer.capacity() < bytes) {
+            reassemblyBuffer.wrap(new byte[Math.min(maxMessageBytes, BitUtil.findNextPositivePowerOfTwo(bytes))]);
         }
     }
 
-    private void store(final long number, final DirectBuffer buffer, final int offset, final int length) {
-        final int at = index(number);
-        slots.putBytes(at * payloadBytes, buffer, offset, length);
-        lengths[at] = length;
+    private void store(final long sequence, final DirectBuffer buffer, final int offset, final int length) {
+        final int slot = index(sequence);
+        slots.putBytes(slot * payloadBytes, buffer, offset, length);
+        lengths[slot] = length;
     }
 
-    private int index(final long number) {
-        return (int) number & mask;
-    }
-
-    /**
-     * Counts, where pieces arrive, the sendings that were not needed: the piece came by another sending as well, or redundancy had restored
-     * it. A datagram that the network doubled does not count, because both have the number of the same sending. The count is reported to the
-     * sender ({@link Repetitions}). Used by one thread; allocates nothing once made.
-     */
-    public static final class Duplicates {
-        private final int[] latest; // by which sending each of the last pieces came
-        private final int mask;
-        private int count;
-
-        /**
-         * None so far.
-         *
-         * @param pieces for how many of the last pieces it remembers the sending; rounded up to a power of two.
-         */
-        public Duplicates(final int pieces) {
-            latest = new int[BitUtil.findNextPositivePowerOfTwo(pieces)];
-            mask = latest.length - 1;
-        }
-
-        /**
-         * A piece is there now that was missing.
-         *
-         * @param number its number.
-         * @param sending the number of the sending that brought it; of a restored piece that of its first one, which may still come.
-         */
-        public void onNew(final long number, final int sending) {
-            latest[(int) number & mask] = sending;
-        }
-
-        /**
-         * A piece came that was there already.
-         *
-         * @param number its number.
-         * @param sending the number of the sending that brought it.
-         */
-        public void onDuplicate(final long number, final int sending) {
-            final int at = (int) number & mask;
-            if (latest[at] != sending) {
-                latest[at] = sending;
-                count++;
-            }
-        }
-
-        /**
-         * How many sendings were not needed.
-         *
-         * @return a count of which the lower 16 bits are reported.
-         */
-        public int count() {
-            return count;
-        }
+    private int index(final long sequence) {
+        return (int) sequence & mask;
     }
 }

@@ -3,17 +3,17 @@ package io.fizeau.transports.arq.stream;
 import io.fizeau.core.error.TransportException;
 
 /**
- * The round trip of one path, estimated from samples, and the time-outs computed from it. All times in ns; no clock is read.
+ * Estimates the RTT of one path and derives timeouts from it. Reads no clock.
  *
- * <p>Smoothing by RFC 6298 section 2 (alpha 1/8, beta 1/4), delays of acknowledgements by RFC 9002 section 5. The variation takes
- * the smoothed round trip from before the sample, as RFC 6298 and the pseudocode in RFC 9002 appendix A.7 do. None of the time-outs
- * is backed off: that is up to who runs the timer. For one thread; allocates nothing.
+ * <p>Smoothing follows RFC 6298 section 2 (alpha 1/8, beta 1/4), and ACK delay handling RFC 9002 section 5. RTTVAR uses
+ * the SRTT from before the sample, as in RFC 6298 and RFC 9002 appendix A.7. The caller applies any backoff. Not
+ * thread-safe; allocation-free.
  */
 public final class RttEstimator {
     private static final double ALPHA = 1 / 8.0;
     private static final double BETA = 1 / 4.0;
     private static final double TIME_THRESHOLD = 9 / 8.0;
-    private static final int VARIATIONS = 4;
+    private static final int K = 4;
 
     private final long initialNs;
     private boolean hasSample;
@@ -23,11 +23,10 @@ public final class RttEstimator {
     private double variationNs;
 
     /**
-     * An estimator without a sample.
+     * Creates an estimator.
      *
-     * @param initialNs the smoothed round trip until there is a sample, 1 or more; RFC 9002 section 6.2.2 recommends 333 ms where
-     *     nothing is known of the path.
-     * @throws TransportException if the initial round trip is less than 1.
+     * @param initialNs the SRTT until the first sample. RFC 9002 section 6.2.2 recommends 333 ms for an unknown path.
+     * @throws TransportException if the initial RTT is less than 1.
      */
     public RttEstimator(final long initialNs) {
         if (initialNs < 1) {
@@ -37,7 +36,7 @@ public final class RttEstimator {
         reset();
     }
 
-    /** Forgets all samples, as for a new path. */
+    /** Discards all samples, as for a new path. */
     public void reset() {
         hasSample = false;
         latestNs = 0;
@@ -47,21 +46,21 @@ public final class RttEstimator {
     }
 
     /**
-     * The least round trip starts anew from the latest sample. RFC 9002 section 5.2 wants that after persistent congestion, since the
-     * path may have become longer.
+     * Resets the min RTT to the latest sample. RFC 9002 section 5.2 recommends this after persistent congestion,
+     * because the path RTT may have increased.
      */
-    public void restartMinimum() {
+    public void resetMinRtt() {
         minNs = latestNs;
     }
 
     /**
-     * Takes a sample. Whether one may be taken is the caller's business: not from a datagram whose acknowledgement is ambiguous (RFC
-     * 6298 section 3), and one for each acknowledgement, from the largest newly acknowledged (RFC 9002 section 5.1).
+     * Adds an RTT sample. The caller must skip ambiguous ACKs (RFC 6298 section 3) and take one sample per ACK, from
+     * the largest newly acknowledged packet (RFC 9002 section 5.1).
      *
-     * @param sampleNs from the sending to the acknowledgement; less than 0 counts as 0.
-     * @param ackDelayNs how long the peer says it held the acknowledgement back; less than 0 counts as 0.
-     * @param maxAckDelayNs the most that the peer may claim, 0 or more. The claim is not believed either where it takes the sample
-     *     below the least round trip.
+     * @param sampleNs the time from send to ACK. Negative values count as 0.
+     * @param ackDelayNs the ACK delay reported by the peer. Negative values count as 0. It is ignored if subtracting it
+     *     would give less than the min RTT.
+     * @param maxAckDelayNs the cap on the reported delay, at least 0.
      */
     public void onSample(final long sampleNs, final long ackDelayNs, final long maxAckDelayNs) {
         latestNs = Math.max(0, sampleNs);
@@ -79,91 +78,69 @@ public final class RttEstimator {
         smoothedNs += ALPHA * (adjustedNs - smoothedNs);
     }
 
-    /**
-     * Whether there was a sample since the start or the last {@link #reset()}.
-     *
-     * @return false while the smoothed round trip is the initial one.
-     */
+    /** Returns whether there was a sample since construction or the last {@link #reset()}. */
     public boolean hasSample() {
         return hasSample;
     }
 
-    /**
-     * The latest sample, the peer's delay included.
-     *
-     * @return ns; 0 before the first sample.
-     */
+    /** Returns the latest sample including ACK delay, or 0 if there is none. */
     public long latestNs() {
         return latestNs;
     }
 
-    /**
-     * The least sample, the peer's delay included.
-     *
-     * @return ns; 0 before the first sample.
-     */
+    /** Returns the min sample including ACK delay, or 0 if there is none. */
     public long minNs() {
         return minNs;
     }
 
-    /**
-     * The smoothed round trip, without the peer's delays.
-     *
-     * @return ns, rounded down.
-     */
+    /** Returns the smoothed RTT (SRTT) excluding ACK delay, rounded down. */
     public long smoothedNs() {
         return (long) smoothedNs;
     }
 
-    /**
-     * The smoothed mean deviation of the samples.
-     *
-     * @return ns, rounded down.
-     */
+    /** Returns the RTT variation (RTTVAR), rounded down. */
     public long variationNs() {
         return (long) variationNs;
     }
 
     /**
-     * The retransmission time-out of RFC 6298 section 2: {@code smoothed + max(granularity, 4 variation)} within limits.
+     * Returns the RTO of RFC 6298 section 2: {@code SRTT + max(granularity, 4 * RTTVAR)}, clamped to the limits.
      *
-     * @param granularityNs the timer's granularity, 0 or more.
-     * @param floorNs the least time-out; the RFC's is 1 s.
-     * @param ceilingNs the greatest time-out, at least the floor; the RFC's is at least 60 s.
-     * @return ns.
+     * @param granularityNs the timer granularity, at least 0.
+     * @param floorNs the min RTO; 1 s in the RFC.
+     * @param ceilingNs the max RTO, not below the min; at least 60 s in the RFC.
      */
     public long retransmissionTimeoutNs(final long granularityNs, final long floorNs, final long ceilingNs) {
-        return Math.min(ceilingNs, Math.max(floorNs, (long) withDeviation(granularityNs)));
+        return Math.min(ceilingNs, Math.max(floorNs, (long) baseTimeoutNs(granularityNs)));
     }
 
     /**
-     * The probe time-out of RFC 9002 section 6.2.1: {@code smoothed + max(4 variation, granularity) + max ack delay}.
+     * Returns the PTO of RFC 9002 section 6.2.1: {@code SRTT + max(4 * RTTVAR, granularity) + maxAckDelay}, saturating
+     * at {@link Long#MAX_VALUE}.
      *
-     * @param granularityNs the timer's granularity, 0 or more; the RFC recommends 1 ms.
-     * @param maxAckDelayNs how long the peer may hold an acknowledgement back, 0 or more.
-     * @return ns; {@link Long#MAX_VALUE} where the sum is greater.
+     * @param granularityNs the timer granularity, at least 0. The RFC recommends 1 ms.
+     * @param maxAckDelayNs the peer's max ACK delay, at least 0.
      */
     public long probeTimeoutNs(final long granularityNs, final long maxAckDelayNs) {
-        return (long) (withDeviation(granularityNs) + maxAckDelayNs);
+        return (long) (baseTimeoutNs(granularityNs) + maxAckDelayNs);
     }
 
     /**
-     * How long after its sending a datagram counts as lost when a later one is acknowledged: the time threshold of RFC 9002 section
-     * 6.1.2, {@code max(9/8 max(smoothed, latest), granularity)}.
+     * Returns the time threshold for loss detection of RFC 9002 section 6.1.2:
+     * {@code max(9/8 * max(SRTT, latest RTT), granularity)}.
      *
-     * @param granularityNs the timer's granularity, 0 or more.
-     * @return ns.
+     * @param granularityNs the timer granularity, at least 0.
      */
     public long lossDelayNs(final long granularityNs) {
         return Math.max((long) (TIME_THRESHOLD * Math.max(smoothedNs, (double) latestNs)), granularityNs);
     }
 
-    private double withDeviation(final long granularityNs) {
-        return smoothedNs + Math.max((double) granularityNs, VARIATIONS * variationNs);
+    private double baseTimeoutNs(final long granularityNs) {
+        return smoothedNs + Math.max((double) granularityNs, K * variationNs);
     }
 
     @Override
     public String toString() {
-        return "smoothed " + smoothedNs() + " ns, variation " + variationNs() + " ns, least " + minNs + " ns";
+        return "smoothed " + smoothedNs() + " ns, variation " + variationNs() + " ns, min " + minNs + " ns";
     }
 }

@@ -1,279 +1,190 @@
 package io.fizeau.transports.arq.stream;
 
-import io.fizeau.transports.arq.stream.ReceiveQueue.Duplicates;
-import io.fizeau.transports.datagram.session.ArqCounters;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
-import io.fizeau.transports.datagram.session.Memory;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
 import java.nio.ByteOrder;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /**
- * Messages on their way out, as pieces with rising numbers, each small enough for one datagram. A piece keeps room before its payload,
- * in which the datagram's headers are written, so that it is sent from where it lies. It keeps its place until it is released.
+ * Splits outgoing messages into numbered segments that each fit in one datagram. Each segment has headroom for the
+ * headers, so it is sent without copying. It stays in its slot until it is released.
  *
- * <p>A message is four bytes of length, little-endian, and its bytes. Several may share a piece, and one may take several; the four bytes
- * are never parted.
+ * <p>Each message has a 4-byte little-endian length prefix. Messages may share a segment or span several, but a prefix
+ * is never split.
  *
- * <p>Used by one thread; allocates nothing once made.
+ * <p>Not thread-safe; allocation-free after construction.
  */
 public final class SendQueue {
-    /** Bytes of length before each message. */
+    /** Size of the length prefix of each message. */
     public static final int LENGTH_BYTES = Integer.BYTES;
 
-    private final Memory memory;
+    private final DatagramBuffer memory;
     private final int headroom;
     private final int payloadBytes;
     private final int slotBytes;
     private final int mask;
     private final int[] lengths;
-    private final boolean gathers;
+    private final boolean isBatched;
 
     private long first;
     private long end;
     private boolean isLastOpen;
-    private long messages;
-    private long latest; // the first piece of the message that was taken last
+    private long messageCount;
+    private long latestMessageStart; // first segment of the latest message
 
     /**
-     * Makes room for a window, and for the longest message.
+     * Allocates a queue that holds one window, or the largest message if that is more.
      *
-     * @param settings what was agreed upon. If messages are gathered, the last piece stays open for more until {@link #closeLast()}.
-     * @param headroom bytes kept before each payload.
-     * @param payloadBytes the longest payload of a piece, at least 5.
+     * @param settings the connection settings. With batching, the last segment stays open until {@link #closeLast()}.
+     * @param headroom the bytes reserved before each payload.
+     * @param payloadBytes the max segment payload, at least 5.
      */
-    public SendQueue(final MechanismSettings settings, final int headroom, final int payloadBytes) {
+    public SendQueue(final ProtocolSettings settings, final int headroom, final int payloadBytes) {
         final int capacity = BitUtil.findNextPositivePowerOfTwo(
-                Math.max(settings.windowDatagrams(), piecesOf(settings.maxMessageBytes(), payloadBytes) + 1));
+                Math.max(settings.windowDatagrams(), segmentCount(settings.maxMessageBytes(), payloadBytes) + 1));
         this.headroom = headroom;
         this.payloadBytes = payloadBytes;
         this.slotBytes = BitUtil.align(headroom + payloadBytes, Long.BYTES);
         this.mask = capacity - 1;
         this.lengths = new int[capacity];
-        this.memory = settings.memory(Math.multiplyExact(capacity, slotBytes));
-        this.gathers = settings.gathers();
-        this.first = settings.firstSent();
+        this.memory = settings.allocate(Math.multiplyExact(capacity, slotBytes));
+        this.isBatched = settings.isBatched();
+        this.first = settings.initialSendSequence();
         this.end = first;
     }
 
-    /** How many pieces a message takes at the most. */
-    private static int piecesOf(final int messageBytes, final int payloadBytes) {
+    /** Returns the max number of segments that a message needs. */
+    private static int segmentCount(final int messageBytes, final int payloadBytes) {
         return Math.max(1, (messageBytes + LENGTH_BYTES + payloadBytes - 1) / payloadBytes);
     }
 
     /**
-     * Takes a message, wholly or not at all.
+     * Enqueues a message, either completely or not at all.
      *
-     * @param buffer holds it.
-     * @param offset where it starts.
-     * @param length its bytes.
-     * @param firstUnsent the first piece that has not been sent: from there on the last one may still be added to. Long.MAX_VALUE
-     *     to begin a new piece, unless one is open because messages are gathered.
-     * @return whether there was room.
+     * @param firstUnsent the first unsent segment; the message may be appended to the last segment if that is unsent.
+     *     {@link Long#MAX_VALUE} starts a new segment, unless batching has left one open.
+     * @return false if the queue is full.
      */
     public boolean offer(final DirectBuffer buffer, final int offset, final int length, final long firstUnsent) {
-        final boolean isShared = end > first && (isLastOpen || end - 1 >= firstUnsent);
-        final int used = isShared ? lengths[index(end - 1)] : payloadBytes;
-        final int left = payloadBytes - used;
-        final boolean fitsInto = left > LENGTH_BYTES || (left == LENGTH_BYTES && length == 0);
-        final int into = fitsInto ? Math.min(left - LENGTH_BYTES, length) : 0;
-        final int rest = length - into;
-        final int more = fitsInto ? (rest + payloadBytes - 1) / payloadBytes : piecesOf(length, payloadBytes);
-        if (end - first + more > lengths.length) {
+        final boolean canAppend = end > first && (isLastOpen || end - 1 >= firstUnsent);
+        final int used = canAppend ? lengths[index(end - 1)] : payloadBytes;
+        final int remaining = payloadBytes - used;
+        final boolean startsInLast = remaining > LENGTH_BYTES || (remaining == LENGTH_BYTES && length == 0);
+        final int appendedBytes = startsInLast ? Math.min(remaining - LENGTH_BYTES, length) : 0;
+        final int rest = length - appendedBytes;
+        final int newSegments =
+                startsInLast ? (rest + payloadBytes - 1) / payloadBytes : segmentCount(length, payloadBytes);
+        if (end - first + newSegments > lengths.length) {
             return false;
         }
-        if (fitsInto) {
-            append(end - 1, used, buffer, offset, length, into);
+        if (startsInLast) {
+            append(end - 1, used, buffer, offset, length, appendedBytes);
         }
-        latest = fitsInto ? end - 1 : end;
-        int done = into;
-        boolean isBegun = fitsInto;
-        while (done < length || !isBegun) {
-            final int at = index(end);
-            lengths[at] = 0;
+        latestMessageStart = startsInLast ? end - 1 : end;
+        int copiedBytes = appendedBytes;
+        boolean isPrefixWritten = startsInLast;
+        while (copiedBytes < length || !isPrefixWritten) {
+            final int slot = index(end);
+            lengths[slot] = 0;
             end++;
-            if (isBegun) {
-                final int count = Math.min(payloadBytes, length - done);
-                memory.view().putBytes(at * slotBytes + headroom, buffer, offset + done, count);
-                lengths[at] = count;
-                done += count;
+            if (isPrefixWritten) {
+                final int count = Math.min(payloadBytes, length - copiedBytes);
+                memory.view().putBytes(slot * slotBytes + headroom, buffer, offset + copiedBytes, count);
+                lengths[slot] = count;
+                copiedBytes += count;
             } else {
-                isBegun = true;
+                isPrefixWritten = true;
                 final int count = Math.min(payloadBytes - LENGTH_BYTES, length);
                 append(end - 1, 0, buffer, offset, length, count);
-                done = count;
+                copiedBytes = count;
             }
         }
-        isLastOpen = gathers && payloadBytes - lengths[index(end - 1)] > LENGTH_BYTES;
-        messages++;
+        isLastOpen = isBatched && payloadBytes - lengths[index(end - 1)] > LENGTH_BYTES;
+        messageCount++;
         return true;
     }
 
     private void append(
-            final long number,
+            final long sequence,
             final int used,
             final DirectBuffer buffer,
             final int offset,
             final int length,
             final int count) {
-        final int at = index(number);
-        final int position = at * slotBytes + headroom + used;
+        final int slot = index(sequence);
+        final int position = slot * slotBytes + headroom + used;
         memory.view().putInt(position, length, ByteOrder.LITTLE_ENDIAN);
         memory.view().putBytes(position + LENGTH_BYTES, buffer, offset, count);
-        lengths[at] = used + LENGTH_BYTES + count;
+        lengths[slot] = used + LENGTH_BYTES + count;
     }
 
-    /** Lets the last piece be sent although it has room for more. */
+    /** Closes the last segment, so that it can be sent although it is not full. */
     public void closeLast() {
         isLastOpen = false;
     }
 
-    /**
-     * The first piece that is still held.
-     *
-     * @return its number; {@link #end()} if none is.
-     */
+    /** Returns the sequence number of the first queued segment, or {@link #end()} if there is none. */
     public long first() {
         return first;
     }
 
-    /**
-     * The first number that is not to be sent yet.
-     *
-     * @return one more than that of the last piece that may be sent.
-     */
+    /** Returns the end (exclusive) of the segments that are ready to send. */
     public long end() {
         return isLastOpen ? end - 1 : end;
     }
 
-    /**
-     * The piece in which the last message ends, open or not.
-     *
-     * @return its number; before the first message, one less than the first number.
-     */
+    /** Returns the last segment, open or closed. Before the first message it is the initial sequence number minus 1. */
     public long last() {
         return end - 1;
     }
 
-    /**
-     * The first piece of the message that was taken last; the others of its pieces follow it, up to {@link #last()}.
-     *
-     * @return its number.
-     */
-    public long firstOfLatest() {
-        return latest;
+    /** Returns the first segment of the latest message, which extends to {@link #last()}. */
+    public long latestMessageStart() {
+        return latestMessageStart;
     }
 
-    /**
-     * Whether there is nothing at all, not even an open piece.
-     *
-     * @return true if so.
-     */
+    /** Returns whether the queue holds no segment, not even an open one. */
     public boolean isEmpty() {
         return first == end;
     }
 
-    /**
-     * How many messages were taken.
-     *
-     * @return a count that does not fall.
-     */
-    public long messages() {
-        return messages;
+    /** Returns the total number of messages enqueued. */
+    public long messageCount() {
+        return messageCount;
     }
 
-    /**
-     * How many pieces it can hold.
-     *
-     * @return a power of two.
-     */
+    /** Returns the capacity in segments, a power of two. */
     public int capacity() {
         return lengths.length;
     }
 
     /**
-     * Frees the pieces before a number; they are not touched any more.
+     * Releases the segments before a sequence number.
      *
-     * @param number at least {@link #first()}, at most {@link #end()}.
+     * @param sequence from {@link #first()} to {@link #end()}.
      */
-    public void release(final long number) {
-        first = number;
+    public void release(final long sequence) {
+        first = sequence;
     }
 
-    /**
-     * The payload of a piece.
-     *
-     * @param number of a piece that is held.
-     * @return its bytes.
-     */
-    public int length(final long number) {
-        return lengths[index(number)];
+    /** Returns the payload length of a queued segment. */
+    public int length(final long sequence) {
+        return lengths[index(sequence)];
     }
 
-    /**
-     * Where the room before a piece's payload begins.
-     *
-     * @param number of a piece that is held.
-     * @return an offset in {@link #memory()}; the payload is headroom bytes behind.
-     */
-    public int offset(final long number) {
-        return index(number) * slotBytes;
+    /** Returns the offset in {@link #memory()} of a queued segment's headroom, which the payload follows. */
+    public int offset(final long sequence) {
+        return index(sequence) * slotBytes;
     }
 
-    /**
-     * Where the pieces lie.
-     *
-     * @return the memory.
-     */
-    public Memory memory() {
+    /** Returns the memory that holds the segments. */
+    public DatagramBuffer memory() {
         return memory;
     }
 
-    /** Where in arrays as long as the capacity something of a piece can stand. */
-    int index(final long number) {
-        return (int) number & mask;
-    }
-
-    /**
-     * Counts how many pieces were sent again, and for how many of these that was not needed. The peer reports the latter
-     * ({@link Duplicates}), modulo 2^16; what it has found since its last report that arrived is not counted yet. Never counts more than was
-     * sent again, whatever the peer says. Used by one thread.
-     */
-    public static final class Repetitions {
-        private final ArqCounters counters;
-        private long sent;
-        private long spurious;
-        private short reported;
-
-        /**
-         * None so far.
-         *
-         * @param counters takes what is counted.
-         */
-        public Repetitions(final ArqCounters counters) {
-            this.counters = counters;
-        }
-
-        /** A piece was sent again. */
-        public void onSent() {
-            sent++;
-            counters.resent++;
-        }
-
-        /**
-         * The peer says how many repetitions were not needed since the connection opened.
-         *
-         * @param duplicates the lower 16 bits of that; a report that was overtaken changes nothing.
-         */
-        public void onReport(final short duplicates) {
-            final int more = (short) (duplicates - reported);
-            if (more <= 0) {
-                return;
-            }
-            reported = duplicates;
-            final long known = Math.min(more, sent - spurious);
-            spurious += known;
-            counters.spurious += known;
-        }
+    /** Returns the index of a segment in an array of the queue's capacity. */
+    int index(final long sequence) {
+        return (int) sequence & mask;
     }
 }

@@ -1,4 +1,4 @@
-/** What the reliability protocols share: messages in numbered pieces, round-trip estimates and pacing. */
+/** Building blocks of the reliability protocols: segmentation and reassembly, RTT estimation and pacing. */
 @NullMarked
 package io.fizeau.transports.arq.stream;
 

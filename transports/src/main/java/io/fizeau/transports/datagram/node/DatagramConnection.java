@@ -1,40 +1,40 @@
 package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.datagram.session.ListeningEndpoint;
+import io.fizeau.transports.datagram.session.AcceptedSessionHandler;
+import io.fizeau.transports.datagram.session.DatagramSession;
+import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.ReliabilityProtocol.Deadlines;
-import io.fizeau.transports.datagram.session.Session;
-import io.fizeau.transports.loop.Lifecycle;
-import io.fizeau.transports.loop.LivingConnection;
+import io.fizeau.transports.loop.ConnectionLifecycle;
+import io.fizeau.transports.loop.LifecycleConnection;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session as a connection. What a session tells comes with the lock of its socket held, which is given up while the user's handler
- * runs. The flags belong to the driving thread.
+ * Adapts a session to the connection SPI. Session callbacks arrive with the socket lock held; the lock is released
+ * while the user's handler runs. The flags are confined to the polling thread.
  */
-final class DatagramConnection extends LivingConnection implements ListeningEndpoint.Accepted {
+final class DatagramConnection extends LifecycleConnection implements AcceptedSessionHandler {
     private final DatagramNode node;
     private final DatagramLoop loop;
     final NodeSocket socket;
     private final ConnectionHandler handler;
-    private final Lifecycle life;
-    private final boolean isOwnDriven;
-    private final boolean flushesCallbacks;
-    private final AtomicLong dueNs =
-            new AtomicLong(ReliabilityProtocol.NEVER); // under the lock, read by the driving thread
-    private @Nullable Session session; // written once, before anybody else knows this connection
-    private boolean isFlushDue;
-    boolean isTouched; // is in the loop's queue of those to settle
-    boolean isWaiting; // is in the loop's queue of those with messages that were not taken
+    private final ConnectionLifecycle lifecycle;
+    private final boolean hasInternalThread;
+    private final boolean flushesAfterCallbacks;
+    private final AtomicLong nextDeadlineNs =
+            new AtomicLong(ReliabilityProtocol.NEVER); // written under the lock, read by the polling thread
+    private @Nullable DatagramSession session; // written once, before this connection is published
+    private boolean isFlushPending;
+    boolean isDirty; // queued in the loop for processPending
+    boolean isDeliveryPending; // queued in the loop for redelivery
 
     DatagramConnection(
             final DatagramNode node,
@@ -42,42 +42,42 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
             final HostPort remote,
             final ConnectionHandler handler,
             final boolean isAccepted) {
-        super(node.transport, remote, node.driving, node.options.session().maxMessageBytes());
+        super(node.transport, remote, node.threadingMode, node.options.session().maxMessageBytes());
         this.node = node;
         this.loop = node.loop;
         this.socket = socket;
         this.handler = handler;
-        this.isOwnDriven = node.driving == Driving.OWN;
-        this.flushesCallbacks = isOwnDriven && node.options.session().gathers();
-        this.life = new Lifecycle(this, handler, node.context.errors(), this::release, !isAccepted);
+        this.hasInternalThread = node.threadingMode == ThreadingMode.INTERNAL;
+        this.flushesAfterCallbacks = hasInternalThread && node.options.session().isBatched();
+        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, !isAccepted);
     }
 
     @Override
-    public void onSession(final Session itsSession) {
-        session = itsSession;
+    public void onSession(final DatagramSession newSession) {
+        session = newSession;
         if (!node.add(this)) {
-            life.close(CloseReason.LOCAL); // the node was closed by another thread
+            lifecycle.close(CloseReason.LOCAL); // the node was closed by another thread
         }
     }
 
-    Session session() {
+    DatagramSession session() {
         return Objects.requireNonNull(session, "before onSession");
     }
 
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        if (!life.isOpen()) {
-            return life.notOpen();
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
-        if (flushesCallbacks && loop.isDrivenByThisThread()) {
-            isFlushDue = true;
-            loop.touch(this);
+        if (flushesAfterCallbacks && loop.isPollingThread()) {
+            isFlushPending = true;
+            loop.markDirty(this);
         }
         socket.lock();
         try {
             final long nowNs = socket.nowNs();
             final SendStatus status = session().send(buffer, offset, length, nowNs);
-            noteDeadline(nowNs);
+            updateDeadline(nowNs);
             return status;
         } finally {
             socket.unlock();
@@ -86,14 +86,14 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
 
     @Override
     public SendStatus flush() {
-        if (!life.isOpen()) {
-            return life.notOpen();
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
         socket.lock();
         try {
             final long nowNs = socket.nowNs();
             final SendStatus status = session().flush(nowNs);
-            noteDeadline(nowNs);
+            updateDeadline(nowNs);
             return status;
         } finally {
             socket.unlock();
@@ -106,7 +106,7 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
         try {
             final long nowNs = socket.nowNs();
             final SendStatus status = session().shutdownOutput(nowNs);
-            noteDeadline(nowNs);
+            updateDeadline(nowNs);
             return status;
         } finally {
             socket.unlock();
@@ -115,65 +115,65 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
 
     @Override
     public int poll(final int limit) {
-        return isOwnDriven || !life.isOpen() ? 0 : loop.pollOnly(this, limit);
+        return hasInternalThread || !lifecycle.isOpen() ? 0 : loop.pollConnection(this, limit);
     }
 
-    /** A datagram of this connection came. Under the lock, by the driving thread. */
-    void received(final long nowNs) {
+    /** Schedules follow-up work after a received datagram. Called by the polling thread with the lock held. */
+    void onDatagramReceived(final long nowNs) {
         final long deadlineNs = deadlineNs(nowNs);
-        dueNs.set(deadlineNs);
+        nextDeadlineNs.set(deadlineNs);
         if (Deadlines.isDue(deadlineNs, nowNs)) {
-            loop.touch(this);
+            loop.markDirty(this);
         } else {
-            loop.expect(deadlineNs);
+            loop.scheduleAt(deadlineNs);
         }
         if (session().hasUndelivered()) {
-            loop.offerAgain(this);
+            loop.scheduleRedelivery(this);
         }
     }
 
-    /** Hands out what was not taken before. By the driving thread. */
+    /** Redelivers pending messages. Called by the polling thread. */
     void deliver() {
         socket.lock();
         try {
             final long nowNs = socket.nowNs();
             session().deliver(nowNs);
-            received(nowNs);
+            onDatagramReceived(nowNs);
         } finally {
             socket.unlock();
         }
     }
 
-    /** Does what is due. By the driving thread. */
-    void settle() {
+    /** Runs a pending flush and expired timers. Called by the polling thread. */
+    void processPending() {
         socket.lock();
         try {
             final long nowNs = socket.nowNs();
-            if (isFlushDue) {
-                isFlushDue = false;
-                session().flush(nowNs); // what cannot leave yet does so by itself
+            if (isFlushPending) {
+                isFlushPending = false;
+                session().flush(nowNs); // the session sends any remainder later
             }
             if (socket.isUnreachable()) {
-                session().abandon();
+                session().onUnreachable();
             }
             final long deadlineNs = session().deadlineNs();
             if (Deadlines.isDue(deadlineNs, nowNs)) {
-                session().onTime(nowNs);
+                session().onTimer(nowNs);
             }
-            noteDeadline(nowNs);
+            updateDeadline(nowNs);
         } finally {
             socket.unlock();
         }
     }
 
-    /** Whether something is due. By the driving thread. */
+    /** Returns whether the deadline has expired. Called by the polling thread. */
     boolean isDue(final long nowNs) {
-        return Deadlines.isDue(dueNs.getAcquire(), nowNs);
+        return Deadlines.isDue(nextDeadlineNs.getAcquire(), nowNs);
     }
 
-    /** Tells the loop what this connection waits for. */
-    void expect() {
-        loop.expect(dueNs.getAcquire());
+    /** Registers this connection's deadline with the loop. */
+    void scheduleDeadline() {
+        loop.scheduleAt(nextDeadlineNs.getAcquire());
     }
 
     private long deadlineNs(final long nowNs) {
@@ -181,42 +181,42 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
         return deadlineNs != ReliabilityProtocol.NEVER && socket.isUnreachable() ? nowNs : deadlineNs;
     }
 
-    /** Under the lock. */
-    void noteDeadline(final long nowNs) {
+    /** Publishes the session's next deadline. Requires the lock. */
+    void updateDeadline(final long nowNs) {
         final long deadlineNs = deadlineNs(nowNs);
-        dueNs.set(deadlineNs);
-        loop.expect(deadlineNs);
+        nextDeadlineNs.set(deadlineNs);
+        loop.scheduleAt(deadlineNs);
     }
 
     @Override
     public void onOpen() {
-        unlocked(life::open);
+        runUnlocked(lifecycle::open);
     }
 
     @Override
     public boolean onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        if (!loop.mayDeliver(this)) {
+        if (!loop.canDeliver(this)) {
             return false;
         }
         socket.unlock();
         try {
-            return handOver(buffer, offset, length);
+            return dispatch(buffer, offset, length);
         } finally {
             socket.lock();
         }
     }
 
-    private boolean handOver(final DirectBuffer buffer, final int offset, final int length) {
-        if (!life.enter()) {
+    private boolean dispatch(final DirectBuffer buffer, final int offset, final int length) {
+        if (!lifecycle.beginDelivery()) {
             return false;
         }
         boolean isConsumed = false;
         try {
             isConsumed = handler.onMessage(this, buffer, offset, length) == Delivery.CONSUMED;
         } catch (final Throwable t) {
-            life.fail(t);
+            lifecycle.fail(t);
         }
-        life.leave();
+        lifecycle.endDelivery();
         if (isConsumed) {
             loop.onDelivered();
         }
@@ -225,10 +225,10 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
 
     @Override
     public void onClosed(final CloseReason reason) {
-        unlocked(() -> life.close(reason));
+        runUnlocked(() -> lifecycle.close(reason));
     }
 
-    private void unlocked(final Runnable callback) {
+    private void runUnlocked(final Runnable callback) {
         socket.unlock();
         try {
             callback.run();
@@ -238,12 +238,12 @@ final class DatagramConnection extends LivingConnection implements ListeningEndp
     }
 
     private void release() {
-        socket.ended(this);
-        node.forget(this);
+        socket.onConnectionClosed(this);
+        node.remove(this);
     }
 
     @Override
-    protected Lifecycle life() {
-        return life;
+    protected ConnectionLifecycle lifecycle() {
+        return lifecycle;
     }
 }

@@ -1,167 +1,174 @@
 package io.fizeau.transports.datagram.node;
 
-import io.fizeau.transports.datagram.session.Memory;
-import io.fizeau.transports.datagram.session.ReliabilityProtocol.Deadlines;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.Deadlines;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What the driving thread does in a poll, and remembers from one to the next. All but {@link #expect} is for that thread only. */
+/**
+ * The duty cycle of a datagram node and its state between polls. Confined to the polling thread, except for
+ * {@link #scheduleAt}.
+ */
 final class DatagramLoop {
-    private static final int LONGEST_DATAGRAM_BYTES = 64 << 10;
-    private static final int DATAGRAMS_A_TURN = 64;
-    private static final long LONGEST_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int MAX_DATAGRAM_BYTES = 64 << 10;
+    private static final int MAX_DATAGRAMS_PER_DRAIN = 64;
+    private static final long MAX_TIMER_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Memory memory = Memory.direct(LONGEST_DATAGRAM_BYTES);
-    private final ArrayDeque<DatagramConnection> touched = new ArrayDeque<>();
-    private final ArrayDeque<DatagramConnection> waiting = new ArrayDeque<>();
-    private final AtomicLong nextNs = new AtomicLong(System.nanoTime());
-    private final boolean keepsWhatWaits;
-    private @Nullable Thread thread;
-    private @Nullable DatagramConnection only;
+    private final DatagramBuffer receiveBuffer = DatagramBuffer.direct(MAX_DATAGRAM_BYTES);
+    private final ArrayDeque<DatagramConnection> dirtyConnections = new ArrayDeque<>();
+    private final ArrayDeque<DatagramConnection> pendingDeliveries = new ArrayDeque<>();
+    private final AtomicLong nextDeadlineNs = new AtomicLong(System.nanoTime());
+    private final boolean buffersUndelivered;
+    private @Nullable Thread pollingThread;
+    private @Nullable DatagramConnection polledConnection;
     private int limit;
     private int budget;
-    private boolean isBusy;
+    private boolean didWork;
 
     /**
-     * Makes one.
+     * Creates a loop.
      *
-     * @param keepsWhatWaits whether a mechanism keeps all that its peer may send until the user takes it. Then datagrams are received
-     *     even if no message may be delivered: there may be acknowledgements and signs of life among them.
+     * @param buffersUndelivered whether the protocol buffers everything that the peer may send until it is consumed. If so,
+     *     the loop receives even when it cannot deliver, so that it still sees ACKs and heartbeats.
      */
-    DatagramLoop(final boolean keepsWhatWaits) {
-        this.keepsWhatWaits = keepsWhatWaits;
+    DatagramLoop(final boolean buffersUndelivered) {
+        this.buffersUndelivered = buffersUndelivered;
     }
 
-    /** A poll begins; of one connection, or of all. */
-    void begin(final int messages, final @Nullable DatagramConnection onlyConnection) {
-        if (thread == null) {
-            thread = Thread.currentThread();
+    /** Starts a poll of one connection, or of all connections if {@code onlyConnection} is null. */
+    void beginPoll(final int messageLimit, final @Nullable DatagramConnection onlyConnection) {
+        if (pollingThread == null) {
+            pollingThread = Thread.currentThread();
         }
-        only = onlyConnection;
-        limit = messages;
-        budget = messages;
-        isBusy = false;
+        polledConnection = onlyConnection;
+        limit = messageLimit;
+        budget = messageLimit;
+        didWork = false;
     }
 
-    /** A poll ends; returns what it did. */
-    int end() {
-        final int messages = limit - budget;
+    /** Ends a poll and returns its work count. */
+    int endPoll() {
+        final int messageCount = limit - budget;
         budget = 0;
-        return messages > 0 || !isBusy ? messages : 1;
+        return messageCount > 0 || !didWork ? messageCount : 1;
     }
 
-    int pollOnly(final DatagramConnection connection, final int messages) {
-        begin(messages, connection);
-        if (connection.isWaiting) {
+    int pollConnection(final DatagramConnection connection, final int messageLimit) {
+        beginPoll(messageLimit, connection);
+        if (connection.isDeliveryPending) {
             connection.deliver();
         }
         drain(connection.socket);
-        settle();
+        processDirty();
         if (connection.isDue(System.nanoTime())) {
-            connection.settle();
+            connection.processPending();
         }
         final int delivered = limit - budget;
         budget = 0;
-        only = null;
+        polledConnection = null;
         return delivered;
     }
 
-    /** Whether it is worth looking for more: not for the user's sake alone, when messages wait for him already. */
-    boolean mayReceive() {
-        return budget > 0 || (keepsWhatWaits && !waiting.isEmpty());
+    /**
+     * Returns whether to keep receiving: there is delivery budget left, or a backlog must not delay ACKs and
+     * heartbeats.
+     */
+    boolean canReceive() {
+        return budget > 0 || (buffersUndelivered && !pendingDeliveries.isEmpty());
     }
 
-    /** Whether a message may go to the user now. */
-    boolean mayDeliver(final DatagramConnection connection) {
-        return budget > 0 && (only == null || only == connection);
+    /** Returns whether a message of this connection may be delivered now. */
+    boolean canDeliver(final DatagramConnection connection) {
+        return budget > 0 && (polledConnection == null || polledConnection == connection);
     }
 
     void onDelivered() {
         budget--;
     }
 
-    /** Offers again what was not taken, or not offered because a poll was at its limit. */
-    void deliverWaiting() {
-        for (int turns = waiting.size(); turns > 0 && budget > 0; turns--) {
-            final DatagramConnection connection = waiting.poll();
+    /** Redelivers messages that the handler did not consume or that exceeded the limit of an earlier poll. */
+    void deliverPending() {
+        for (int remaining = pendingDeliveries.size(); remaining > 0 && budget > 0; remaining--) {
+            final DatagramConnection connection = pendingDeliveries.poll();
             if (connection == null) {
                 return;
             }
-            connection.isWaiting = false;
+            connection.isDeliveryPending = false;
             connection.deliver();
         }
     }
 
     /**
-     * Receives what has come, for one turn.
+     * Receives a bounded batch of datagrams.
      *
-     * @return false if more may be there.
+     * @return false if more datagrams may be available.
      */
     boolean drain(final NodeSocket socket) {
-        for (int count = 0; count < DATAGRAMS_A_TURN && mayReceive(); count++) {
-            if (!socket.receive(memory)) {
+        for (int count = 0; count < MAX_DATAGRAMS_PER_DRAIN && canReceive(); count++) {
+            if (!socket.receive(receiveBuffer)) {
                 return true;
             }
-            isBusy = true;
+            didWork = true;
         }
         return false;
     }
 
-    /** Flushes and acknowledges, once for all that came. */
-    void settle() {
-        for (int turns = touched.size(); turns > 0; turns--) {
-            final DatagramConnection connection = touched.poll();
+    /** Flushes and acknowledges once per connection for the whole receive batch. */
+    void processDirty() {
+        for (int remaining = dirtyConnections.size(); remaining > 0; remaining--) {
+            final DatagramConnection connection = dirtyConnections.poll();
             if (connection == null) {
                 return;
             }
-            connection.isTouched = false;
-            connection.settle();
+            connection.isDirty = false;
+            connection.processPending();
         }
     }
 
-    boolean isTime(final long nowNs) {
-        return nowNs - nextNs.get() >= 0;
+    boolean isTimerDue(final long nowNs) {
+        return nowNs - nextDeadlineNs.get() >= 0;
     }
 
-    /** Does what is due at any connection. */
-    void onTime(final DatagramConnection[] connections, final long nowNs) {
-        // Before it looks: what another thread expects from now on is not lost.
-        nextNs.set(nowNs + LONGEST_WAIT_NS);
+    /** Runs the expired timers of all connections. */
+    void onTimer(final DatagramConnection[] connections, final long nowNs) {
+        // Reset before the scan, so that a deadline scheduled concurrently is not lost.
+        nextDeadlineNs.set(nowNs + MAX_TIMER_INTERVAL_NS);
         for (final DatagramConnection connection : connections) {
             if (connection.isDue(nowNs)) {
-                isBusy = true;
-                connection.settle();
+                didWork = true;
+                connection.processPending();
             } else {
-                connection.expect();
+                connection.scheduleDeadline();
             }
         }
     }
 
-    /** Something is due at a time, or never. By any thread. */
-    void expect(final long deadlineNs) {
-        long seen = nextNs.get();
-        while (Deadlines.earlier(seen, deadlineNs) != seen && !nextNs.compareAndSet(seen, deadlineNs)) {
-            seen = nextNs.get();
+    /** Schedules a timer check no later than the deadline, which may be {@code NEVER}. Thread-safe. */
+    void scheduleAt(final long deadlineNs) {
+        long current = nextDeadlineNs.get();
+        while (Deadlines.earlier(current, deadlineNs) != current
+                && !nextDeadlineNs.compareAndSet(current, deadlineNs)) {
+            current = nextDeadlineNs.get();
         }
     }
 
-    void touch(final DatagramConnection connection) {
-        if (!connection.isTouched) {
-            connection.isTouched = true;
-            touched.add(connection);
+    void markDirty(final DatagramConnection connection) {
+        if (!connection.isDirty) {
+            connection.isDirty = true;
+            dirtyConnections.add(connection);
         }
     }
 
-    void offerAgain(final DatagramConnection connection) {
-        if (!connection.isWaiting) {
-            connection.isWaiting = true;
-            waiting.add(connection);
+    void scheduleRedelivery(final DatagramConnection connection) {
+        if (!connection.isDeliveryPending) {
+            connection.isDeliveryPending = true;
+            pendingDeliveries.add(connection);
         }
     }
 
-    boolean isDrivenByThisThread() {
-        return Thread.currentThread() == thread;
+    boolean isPollingThread() {
+        return Thread.currentThread() == pollingThread;
     }
 }

@@ -2,14 +2,13 @@ package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.settings.Driving;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.datagram.node.NodeSocket.ConnectingSocket;
-import io.fizeau.transports.datagram.session.Session;
+import io.fizeau.transports.datagram.session.DatagramSession;
 import io.fizeau.transports.datagram.trace.NodeTraces;
 import io.fizeau.transports.nio.SocketFamily;
 import io.fizeau.transports.socket.SocketErrors;
@@ -26,91 +25,92 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sockets, a clock and one thread around sessions. {@link #close()} and what ends a connection or a listener may come from any thread;
- * sending on a connection too, from one at a time; the rest belongs to the driving one.
+ * A node that supplies sessions with sockets, a clock and one polling thread. Any thread may close the node, a
+ * connection or a listener. Any thread may send on a connection, but only one at a time. All other methods are confined
+ * to the polling thread.
  */
-final class DatagramNode implements Node, CountsDatagrams {
-    private static final Set<DatagramNode> OPEN = ConcurrentHashMap.newKeySet();
-    private static final DatagramConnection[] NONE = {};
+final class DatagramNode implements Node, DatagramCounterSource {
+    private static final Set<DatagramNode> OPEN_NODES = ConcurrentHashMap.newKeySet();
+    private static final DatagramConnection[] NO_CONNECTIONS = {};
 
     final String transport;
     final DatagramOptions options;
-    final Driving driving;
+    final ThreadingMode threadingMode;
     final NodeTraces traces;
     final NodeContext context;
     final SecureRandom random = new SecureRandom();
     final DatagramLoop loop;
     private final NodeSockets sockets;
 
-    private final Object guard = new Object();
-    private final Set<DatagramConnection> connections = new LinkedHashSet<>(); // under the guard
-    private volatile boolean isChanged; // under the guard: the connections are others than when they were last listed
-    private volatile boolean isClosed; // under the guard
-    private DatagramConnection[] listed = NONE; // by the driving thread
+    private final Object lock = new Object();
+    private final Set<DatagramConnection> connections = new LinkedHashSet<>(); // guarded by lock
+    private volatile boolean isSnapshotStale; // written under lock
+    private volatile boolean isClosed; // written under lock
+    private DatagramConnection[] snapshot = NO_CONNECTIONS; // polling thread only
 
     DatagramNode(
             final String transport,
             final DatagramOptions options,
-            final Driving driving,
+            final ThreadingMode threadingMode,
             final NodeTraces traces,
             final NodeContext context) {
         this.transport = transport;
         this.options = options;
-        this.driving = driving;
+        this.threadingMode = threadingMode;
         this.traces = traces;
         this.context = context;
         this.sockets = new NodeSockets(context.errors());
-        this.loop = new DatagramLoop(options.session().kind().fragments());
-        OPEN.add(this);
+        this.loop = new DatagramLoop(options.session().protocolFactory().supportsFragmentation());
+        OPEN_NODES.add(this);
     }
 
-    static List<DatagramNode> allOpen() {
-        return List.copyOf(OPEN);
+    static List<DatagramNode> openNodes() {
+        return List.copyOf(OPEN_NODES);
     }
 
     @Override
     public Listener listen(final Address address, final ConnectionHandler handler) {
-        final HostPort wanted = SocketErrors.requireHostPort(transport, address);
-        final InetSocketAddress socketAddress = wanted.resolve();
+        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final InetSocketAddress socketAddress = hostPort.resolve();
         requireOpen();
         try {
             final DatagramChannel channel = open(socketAddress, true);
-            final HostPort taken = HostPort.of((InetSocketAddress) channel.getLocalAddress());
-            final ListeningSocket socket = new ListeningSocket(this, channel, taken, handler);
+            final HostPort boundAddress = HostPort.of((InetSocketAddress) channel.getLocalAddress());
+            final ServerDatagramSocket socket = new ServerDatagramSocket(this, channel, boundAddress, handler);
             add(socket);
             return socket;
         } catch (final IOException e) {
-            throw SocketErrors.cannotListen(wanted, e);
+            throw SocketErrors.cannotListen(hostPort, e);
         }
     }
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final HostPort wanted = SocketErrors.requireHostPort(transport, address);
-        final InetSocketAddress socketAddress = wanted.resolve();
+        final HostPort hostPort = SocketErrors.requireHostPort(transport, address);
+        final InetSocketAddress socketAddress = hostPort.resolve();
         requireOpen();
         final DatagramChannel channel;
         try {
             channel = open(socketAddress, false);
         } catch (final IOException e) {
-            throw SocketErrors.failed("open a socket to " + wanted.text(), e);
+            throw SocketErrors.operationFailed("open a socket to " + hostPort.text(), e);
         }
-        final ConnectingSocket socket = new ConnectingSocket(this, channel, wanted.text());
-        final DatagramConnection connection = new DatagramConnection(this, socket, wanted, handler, false);
-        socket.serves(connection);
+        final ClientDatagramSocket socket = new ClientDatagramSocket(this, channel, hostPort.text());
+        final DatagramConnection connection = new DatagramConnection(this, socket, hostPort, handler, false);
+        socket.attach(connection);
         socket.connect(socketAddress);
         socket.lock();
         try {
             final long nowNs = socket.nowNs();
-            connection.onSession(Session.connect(
+            connection.onSession(DatagramSession.connect(
                     options.session(),
                     socketAddress,
                     new long[] {random.nextLong(), random.nextLong()},
                     socket,
                     connection,
-                    socket.tools,
+                    socket.resources,
                     nowNs));
-            connection.noteDeadline(nowNs);
+            connection.updateDeadline(nowNs);
         } finally {
             socket.unlock();
         }
@@ -118,13 +118,13 @@ final class DatagramNode implements Node, CountsDatagrams {
         return connection;
     }
 
-    private DatagramChannel open(final InetSocketAddress address, final boolean isToListen) throws IOException {
+    private DatagramChannel open(final InetSocketAddress address, final boolean shouldBind) throws IOException {
         final StandardProtocolFamily family = address.getAddress() instanceof Inet4Address
                 ? StandardProtocolFamily.INET
                 : StandardProtocolFamily.INET6;
-        return SocketFamily.setUp(DatagramChannel.open(family), channel -> {
+        return SocketFamily.initialize(DatagramChannel.open(family), channel -> {
             options.applyTo(channel);
-            if (isToListen) {
+            if (shouldBind) {
                 channel.bind(address);
             }
         });
@@ -142,41 +142,41 @@ final class DatagramNode implements Node, CountsDatagrams {
         if (isClosed) {
             return 0;
         }
-        loop.begin(limit, null);
-        loop.deliverWaiting();
+        loop.beginPoll(limit, null);
+        loop.deliverPending();
         sockets.receive(loop);
-        loop.settle();
+        loop.processDirty();
         final long nowNs = System.nanoTime();
-        if (loop.isTime(nowNs)) {
-            loop.onTime(list(), nowNs);
+        if (loop.isTimerDue(nowNs)) {
+            loop.onTimer(connectionSnapshot(), nowNs);
         }
-        return loop.end();
+        return loop.endPoll();
     }
 
-    private DatagramConnection[] list() {
-        if (isChanged) {
-            synchronized (guard) {
-                isChanged = false;
-                listed = connections.toArray(NONE);
+    private DatagramConnection[] connectionSnapshot() {
+        if (isSnapshotStale) {
+            synchronized (lock) {
+                isSnapshotStale = false;
+                snapshot = connections.toArray(NO_CONNECTIONS);
             }
         }
-        return listed;
+        return snapshot;
     }
 
-    /** A connection has a session now; false if the node is closed. */
+    /** Registers a connection that has a session. Returns false if the node is closed. */
     boolean add(final DatagramConnection connection) {
-        synchronized (guard) {
+        synchronized (lock) {
             if (isClosed) {
                 return false;
             }
-            isChanged = true;
+            isSnapshotStale = true;
             return connections.add(connection);
         }
     }
 
-    void forget(final DatagramConnection connection) {
-        synchronized (guard) {
-            isChanged = true;
+    void remove(final DatagramConnection connection) {
+        synchronized (lock) {
+            isSnapshotStale = true;
             connections.remove(connection);
         }
     }
@@ -187,17 +187,17 @@ final class DatagramNode implements Node, CountsDatagrams {
 
     @Override
     public void close() {
-        final List<DatagramConnection> left;
-        synchronized (guard) {
+        final List<DatagramConnection> remaining;
+        synchronized (lock) {
             if (isClosed) {
                 return;
             }
             isClosed = true;
-            left = List.copyOf(connections);
+            remaining = List.copyOf(connections);
         }
-        left.forEach(DatagramConnection::close);
+        remaining.forEach(DatagramConnection::close);
         sockets.closeAll();
-        OPEN.remove(this);
+        OPEN_NODES.remove(this);
         traces.close();
     }
 

@@ -2,9 +2,9 @@ package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
-import io.fizeau.core.settings.Sends;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -15,74 +15,68 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The options of the transports over datagrams, read once when a node opens. Immutable and thread-safe.
+ * Options of the datagram transports, read once when a node opens. Immutable and thread-safe.
  *
- * @param session what the datagram layer is told.
- * @param receiveBufferBytes the kernel's buffer for receiving that is asked for, 0 for the system's choice.
- * @param sendBufferBytes the same for sending.
+ * @param session the settings of the session layer.
+ * @param receiveBufferBytes the requested {@code SO_RCVBUF}, or 0 for the system default.
+ * @param sendBufferBytes the requested {@code SO_SNDBUF}, or 0 for the system default.
  */
 record DatagramOptions(SessionSettings session, int receiveBufferBytes, int sendBufferBytes) {
     private static final int MAX_MTU_BYTES = 65_507;
     private static final int MIN_DERIVED_WINDOW = 16;
 
-    /** The longest message, where one may be longer than a datagram. */
+    /** The max message length, for protocols that fragment. */
     static final Option<Integer> MAX_MESSAGE =
-            Option.bytes("maxMessage", 64 << 10, 1, 1 << 20, "longest message in bytes, the same at both ends");
+            Option.bytes("maxMessage", 64 << 10, 1, 1 << 20, "max message length in bytes; must match the peer");
 
-    /** The longest datagram. */
+    /** The max datagram length. */
     static final Option<Integer> MTU = Option.bytes(
             "mtu",
             1472,
             256,
             MAX_MTU_BYTES,
-            "longest datagram in bytes, without the headers of IP and UDP; the same at both ends");
+            "max UDP payload in bytes, excluding IP and UDP headers; must match the peer");
 
-    /** How much is on the way, where more than one datagram may be. */
+    /** The window size, for protocols with more than one datagram in flight. */
     static final Option<Integer> WINDOW = Option.integer(
-            "window",
-            128,
-            2,
-            16_384,
-            "how many datagrams a receiver keeps, and a sender sends ahead; the same at both ends");
+            "windowDatagrams", 128, 2, 16_384, "send and receive window in datagrams; must match the peer");
 
-    /** How long connecting may take. */
     static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
             "connectTimeout",
             Duration.ofSeconds(5),
             Duration.ofMillis(1),
             Duration.ofMinutes(5),
-            "how long a connect may take");
+            "timeout for establishing a connection");
 
-    /** How soon a vanished peer is noticed. */
+    /** The idle timeout that detects a dead peer. */
     static final Option<Duration> LIVENESS = Option.duration(
             "liveness",
             Duration.ofSeconds(5),
             Duration.ofMillis(500),
             Duration.ofHours(1),
-            "after how long a silence, in which it was asked several times, the peer is lost");
+            "idle timeout after which a peer that ignores keep-alive probes is considered lost");
 
-    /** The kernel's buffer for receiving. */
     static final Option<Integer> RECEIVE_BUFFER = Option.bytes(
             "receiveBuffer",
             2 << 20,
             0,
             1 << 30,
-            "SO_RCVBUF in bytes, 0 for the system's choice; net.core.rmem_max caps it");
+            "SO_RCVBUF in bytes, 0 for the system default; capped by net.core.rmem_max");
 
-    /** The kernel's buffer for sending. */
     static final Option<Integer> SEND_BUFFER = Option.bytes(
             "sendBuffer",
             2 << 20,
             0,
             1 << 30,
-            "SO_SNDBUF in bytes, 0 for the system's choice; net.core.wmem_max caps it");
+            "SO_SNDBUF in bytes, 0 for the system default; capped by net.core.wmem_max");
 
-    /** How many datagrams a receiver keeps where that is no option. */
+    /** The receive window in datagrams for protocols without a window option. */
     private static final int FIXED_WINDOW = 32;
 
-    static List<Option<?>> all(final List<Option<?>> own, final boolean fragments, final boolean isWindowed) {
-        final List<Option<?>> all = new ArrayList<>(own);
-        if (fragments) {
+    static List<Option<?>> all(
+            final List<Option<?>> protocolOptions, final boolean supportsFragmentation, final boolean isWindowed) {
+        final List<Option<?>> all = new ArrayList<>(protocolOptions);
+        if (supportsFragmentation) {
             all.add(MAX_MESSAGE);
         }
         all.add(MTU);
@@ -105,15 +99,16 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
         return isWindowed ? sized.withDefault(WINDOW, Math.max(MIN_DERIVED_WINDOW, window)) : sized;
     }
 
-    static DatagramOptions of(final Settings settings, final MechanismKind kind, final boolean isWindowed) {
+    static DatagramOptions of(
+            final Settings settings, final ReliabilityProtocolFactory kind, final boolean isWindowed) {
         final int mtu = settings.get(MTU);
         return new DatagramOptions(
                 new SessionSettings(
                         kind,
-                        kind.fragments() ? settings.get(MAX_MESSAGE) : mtu - kind.overheadBytes(),
+                        kind.supportsFragmentation() ? settings.get(MAX_MESSAGE) : mtu - kind.overheadBytes(),
                         mtu,
                         isWindowed ? settings.get(WINDOW) : FIXED_WINDOW,
-                        settings.get(CommonOptions.SENDS) == Sends.GATHERED,
+                        settings.get(CommonOptions.SENDS) == SendMode.BATCHED,
                         true,
                         settings.get(CONNECT_TIMEOUT).toNanos(),
                         settings.get(LIVENESS).toNanos()),

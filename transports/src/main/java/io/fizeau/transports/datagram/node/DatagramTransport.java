@@ -1,15 +1,15 @@
 package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.Driving;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
 import io.fizeau.transports.datagram.trace.NodeTraces;
 import io.fizeau.transports.datagram.trace.TraceSettings;
@@ -17,47 +17,36 @@ import io.fizeau.transports.loop.BaseTransport;
 import java.util.List;
 
 /**
- * A transport over UDP datagrams, of which a subclass names the mechanism. One thread, the caller's or the node's own, serves all
- * connections of a node; with {@code driving=own} another one may send.
+ * Base class of UDP transports; a subclass supplies the reliability protocol. One thread, the caller's or an internal
+ * one, serves all connections of a node. With {@code threading=internal}, another thread may send.
  *
- * <p>A connection that connects has a socket of its own; those that a listener accepts share the listener's, which therefore stays open
- * after the listener has closed, until the last of them has.
+ * <p>Each client connection has its own socket. Accepted connections share the listener's socket, so it stays open
+ * after the listener closes until the last of them closes.
  */
 public abstract class DatagramTransport extends BaseTransport {
     /**
-     * For subclasses.
+     * Creates a transport.
      *
      * @param name the name in spec strings.
-     * @param description one line.
-     * @param own the mechanism's own options, which come first.
+     * @param description a one-line description.
+     * @param protocolOptions the protocol-specific options, which are listed first.
      */
-    protected DatagramTransport(final String name, final String description, final Option<?>... own) {
-        super(name, description, List.of(own));
+    protected DatagramTransport(final String name, final String description, final Option<?>... protocolOptions) {
+        super(name, description, List.of(protocolOptions));
     }
 
-    /**
-     * The mechanism.
-     *
-     * @param settings values for all options.
-     * @return the kind.
-     */
-    protected abstract MechanismKind kind(Settings settings);
+    /** Returns the factory of the reliability protocol for the given settings. */
+    protected abstract ReliabilityProtocolFactory protocolFactory(Settings settings);
 
     /**
-     * Whether every accepted message is delivered, once and in order, with the sender held back if need be; if not, a message is not
-     * longer than a datagram carries.
-     *
-     * @return true unless overridden.
+     * Returns whether every accepted message is delivered exactly once and in order, with flow control. If not, a
+     * message must fit in one datagram. The default is true.
      */
     protected boolean isReliable() {
         return true;
     }
 
-    /**
-     * Whether the user chooses how many datagrams may be on the way.
-     *
-     * @return true for what is reliable, unless overridden.
-     */
+    /** Returns whether the transport has a {@code window} option. The default is {@link #isReliable()}. */
     public boolean isWindowed() {
         return isReliable();
     }
@@ -69,7 +58,7 @@ public abstract class DatagramTransport extends BaseTransport {
 
     @Override
     public final Guarantees guarantees(final Settings settings) {
-        final SessionSettings session = read(settings).session();
+        final SessionSettings session = readOptions(settings).session();
         Guarantees guarantees = Guarantees.connected(
                 session.maxMessageBytes(),
                 session.idleTimeoutNs(),
@@ -81,7 +70,7 @@ public abstract class DatagramTransport extends BaseTransport {
         if (isReliable()) {
             guarantees = guarantees.with(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.FLOW_CONTROLLED);
         }
-        if (drivingOf(settings) == Driving.OWN) {
+        if (threadingModeOf(settings) == ThreadingMode.INTERNAL) {
             guarantees = guarantees.with(Guarantee.CONCURRENT_SEND);
         }
         return guarantees;
@@ -103,14 +92,14 @@ public abstract class DatagramTransport extends BaseTransport {
 
     @Override
     public final Node open(final Settings settings, final NodeContext context) {
-        final Driving driving = drivingOf(settings);
-        final NodeTraces traces = new NodeTraces(TraceSettings.fromSystem(), name(), context);
-        final DatagramNode node = new DatagramNode(name(), read(settings), driving, traces, context);
-        return driven(node, settings, context);
+        final ThreadingMode threadingMode = threadingModeOf(settings);
+        final NodeTraces traces = new NodeTraces(TraceSettings.fromSystemProperties(), name(), context);
+        final DatagramNode node = new DatagramNode(name(), readOptions(settings), threadingMode, traces, context);
+        return applyThreadingMode(node, settings, context);
     }
 
-    private DatagramOptions read(final Settings settings) {
+    private DatagramOptions readOptions(final Settings settings) {
         final Settings effective = effectiveSettings(settings).options();
-        return DatagramOptions.of(effective, kind(effective), isWindowed());
+        return DatagramOptions.of(effective, protocolFactory(effective), isWindowed());
     }
 }

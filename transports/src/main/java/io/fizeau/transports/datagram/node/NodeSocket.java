@@ -1,11 +1,10 @@
 package io.fizeau.transports.datagram.node;
 
-import io.fizeau.transports.datagram.session.Memory;
-import io.fizeau.transports.datagram.session.SessionTools;
-import io.fizeau.transports.datagram.session.SessionTools.DatagramOut;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramOutput;
+import io.fizeau.transports.datagram.session.SessionResources;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -17,43 +16,43 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One socket, and the sessions whose datagrams come and go by it. Its lock guards these sessions and what they share. The driving thread
- * receives without it, and nobody holds it while a callback of the user's runs: so a callback may send and close anywhere.
+ * A UDP socket and the sessions that use it. Its lock guards these sessions and their shared state. The polling thread
+ * receives without the lock, and the lock is never held during a user callback, so a callback may send on or close any
+ * connection.
  */
-abstract class NodeSocket implements DatagramOut {
+abstract class NodeSocket implements DatagramOutput {
     final DatagramNode node;
     final DatagramChannel channel;
-    private final String text;
+    private final String addressText;
     private final ErrorHandler errors;
-    final SessionTools tools;
+    final SessionResources resources;
     private final ReentrantLock lock = new ReentrantLock();
-    private long lastNs; // under the lock
-    private boolean isFailureReported; // under the lock
-    boolean isQueued; // for reading; by the driving thread
-    private volatile boolean isUnreachable; // under the lock, or by the driving thread
+    private long lastNs; // guarded by lock
+    private boolean isFailureReported; // guarded by lock
+    boolean isQueued; // in the ready queue; polling thread only
+    private volatile boolean isUnreachable; // written under lock or by the polling thread
 
-    NodeSocket(final DatagramNode node, final DatagramChannel channel, final String text) {
+    NodeSocket(final DatagramNode node, final DatagramChannel channel, final String addressText) {
         this.node = node;
         this.channel = channel;
-        this.text = text;
+        this.addressText = addressText;
         this.errors = node.context.errors();
-        this.tools = SessionTools.tracing(node.traces);
+        this.resources = SessionResources.create(node.traces);
         this.lastNs = System.nanoTime();
     }
 
     /**
-     * Receives a datagram and hands it on. By the driving thread, without the lock.
+     * Receives and dispatches one datagram. Called by the polling thread without the lock.
      *
-     * @param memory where it is received.
-     * @return false if none was there.
+     * @param memory the receive buffer.
+     * @return false if no datagram was available.
      */
-    abstract boolean receive(Memory memory);
+    abstract boolean receive(DatagramBuffer memory);
 
-    /** A connection has ended, in whatever way; its session is closed here, and the socket if nobody needs it any more. */
-    abstract void ended(DatagramConnection connection);
+    /** Closes the session of a closed connection, and the socket if it is no longer used. */
+    abstract void onConnectionClosed(DatagramConnection connection);
 
     final void lock() {
         lock.lock();
@@ -63,8 +62,8 @@ abstract class NodeSocket implements DatagramOut {
         lock.unlock();
     }
 
-    /** Does something under the lock. Not on the path of a message, because it may allocate. */
-    final <T> T locked(final Supplier<T> action) {
+    /** Runs an action with the lock held. May allocate, so not for the hot path. */
+    final <T> T withLock(final Supplier<T> action) {
         lock.lock();
         try {
             return action.get();
@@ -73,7 +72,7 @@ abstract class NodeSocket implements DatagramOut {
         }
     }
 
-    /** The time, which does not fall. Under the lock. */
+    /** Returns a non-decreasing timestamp. Requires the lock. */
     final long nowNs() {
         final long nowNs = System.nanoTime();
         if (nowNs - lastNs > 0) {
@@ -82,12 +81,12 @@ abstract class NodeSocket implements DatagramOut {
         return lastNs;
     }
 
-    /** Whether the network said that there is no way to the peer, or that nobody has its port. */
+    /** Returns whether the network reported the peer's host or port as unreachable. */
     final boolean isUnreachable() {
         return isUnreachable;
     }
 
-    final void onNoWay() {
+    final void markUnreachable() {
         isUnreachable = true;
     }
 
@@ -97,29 +96,28 @@ abstract class NodeSocket implements DatagramOut {
         }
     }
 
-    /** The bytes of a datagram that is to be sent. */
-    static ByteBuffer bytes(final Memory memory, final int offset, final int length) {
-        return memory.bytes().limit(offset + length).position(offset);
+    /** Returns the backing buffer, positioned for sending the given range. */
+    static ByteBuffer bytes(final DatagramBuffer memory, final int offset, final int length) {
+        return memory.byteBuffer().limit(offset + length).position(offset);
     }
 
     /**
-     * What the system said to a send or a receive. What may go away again counts as a datagram that was lost: there are time-outs for
-     * that.
+     * Handles a send or receive error. A transient error counts as datagram loss, which the protocol's timeouts cover.
      */
-    final void onFailure(final String what, final IOException e) {
+    final void onFailure(final String operation, final IOException e) {
         if (e instanceof PortUnreachableException) {
-            onNoWay();
+            markUnreachable();
         } else if (!(e instanceof ClosedChannelException) && channel.isOpen() && !isFailureReported) {
             isFailureReported = true;
-            errors.onError(SocketErrors.failed(what + ' ' + text, e));
+            errors.onError(SocketErrors.operationFailed(operation + ' ' + addressText, e));
         }
     }
 
     final Map<String, Long> counters() {
-        return locked(() -> {
+        return withLock(() -> {
             final Map<String, Long> values =
-                    new LinkedHashMap<>(tools.arqCounters().values());
-            values.putAll(tools.counters().values());
+                    new LinkedHashMap<>(resources.arqCounters().values());
+            values.putAll(resources.counters().values());
             return values;
         });
     }
@@ -128,86 +126,7 @@ abstract class NodeSocket implements DatagramOut {
         try {
             channel.close();
         } catch (final IOException e) {
-            errors.onError(SocketErrors.failed("close the socket of " + text, e));
-        }
-    }
-
-    /** The socket of one connection that connects; the kernel lets in what comes from the peer's address only. */
-    static final class ConnectingSocket extends NodeSocket {
-        private @Nullable DatagramConnection connection; // written once, before the node knows the socket
-        private boolean isConnected; // written once, before the node knows the socket
-
-        ConnectingSocket(final DatagramNode node, final DatagramChannel channel, final String text) {
-            super(node, channel, text);
-        }
-
-        void serves(final DatagramConnection itsConnection) {
-            connection = itsConnection;
-        }
-
-        /** Before the node knows the socket. That there is no way to the peer is found out in a poll. */
-        void connect(final InetSocketAddress peer) {
-            try {
-                channel.connect(peer);
-                isConnected = true;
-            } catch (final IOException e) {
-                onNoWay();
-            }
-        }
-
-        @Override
-        boolean receive(final Memory memory) {
-            final DatagramConnection open = connection;
-            if (open == null || !isConnected) {
-                return false;
-            }
-            final ByteBuffer bytes = memory.bytes().clear();
-            int length = 0;
-            try {
-                length = channel.read(bytes);
-            } catch (final IOException e) {
-                onFailure("receive from", e);
-            }
-            if (length <= 0) {
-                // An empty datagram looks like none, and costs a turn.
-                if (isUnreachable()) {
-                    node.loop.touch(open);
-                }
-                return false;
-            }
-            lock();
-            try {
-                final long nowNs = nowNs();
-                open.session().onDatagram(memory, 0, length, nowNs);
-                open.received(nowNs);
-            } finally {
-                unlock();
-            }
-            return true;
-        }
-
-        @Override
-        public boolean send(final InetSocketAddress to, final Memory memory, final int offset, final int length) {
-            if (!isConnected) {
-                return true;
-            }
-            try {
-                return channel.write(bytes(memory, offset, length)) > 0;
-            } catch (final IOException e) {
-                onFailure("send to", e);
-                return true;
-            }
-        }
-
-        @Override
-        void ended(final DatagramConnection ended) {
-            lock();
-            try {
-                ended.session().close();
-            } finally {
-                unlock();
-            }
-            node.close(this);
+            errors.onError(SocketErrors.operationFailed("close the socket of " + addressText, e));
         }
     }
 }

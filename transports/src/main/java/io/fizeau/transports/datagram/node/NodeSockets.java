@@ -15,72 +15,74 @@ import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The sockets of a node: a few are read in turn, many are asked for by a selector. Any thread may remove one. */
+/**
+ * The sockets of a node. A few are read round-robin; more are multiplexed with a selector. Any thread may remove a
+ * socket.
+ */
 final class NodeSockets {
     /** Up to this many sockets are read without asking the selector: a select costs about as much as two reads. */
-    static final int DIRECT_READS = 2;
+    static final int MAX_DIRECT_READ_SOCKETS = 2;
 
-    private static final NodeSocket[] NONE = {};
+    private static final NodeSocket[] NO_SOCKETS = {};
 
     private final ErrorHandler errors;
     private final Consumer<SelectionKey> onSelected = this::onSelected;
-    private final ArrayDeque<NodeSocket> ready = new ArrayDeque<>(); // by the driving thread
-    private final Object guard = new Object();
-    private final List<NodeSocket> all = new ArrayList<>(); // under the guard
-    private final Map<String, Long> ended =
-            new LinkedHashMap<>(); // under the guard: what the sockets counted that are gone
-    private volatile NodeSocket[] direct = NONE; // under the guard
-    private volatile @Nullable Selector selector; // under the guard
-    private boolean isClosed; // under the guard
-    private int turn; // by the driving thread
+    private final ArrayDeque<NodeSocket> ready = new ArrayDeque<>(); // polling thread only
+    private final Object lock = new Object();
+    private final List<NodeSocket> sockets = new ArrayList<>(); // guarded by lock
+    private final Map<String, Long> closedSocketCounters = new LinkedHashMap<>(); // guarded by lock
+    private volatile NodeSocket[] directReadSockets = NO_SOCKETS; // written under lock
+    private volatile @Nullable Selector selector; // written under lock
+    private boolean isClosed; // guarded by lock
+    private int roundRobinIndex; // polling thread only
 
     NodeSockets(final ErrorHandler errors) {
         this.errors = errors;
     }
 
-    /** By the driving thread; false if the node is closed. */
+    /** Adds a socket, or returns false if the node is closed. Called by the polling thread. */
     boolean add(final NodeSocket socket) {
-        synchronized (guard) {
+        synchronized (lock) {
             if (isClosed) {
                 return false;
             }
-            all.add(socket);
-            regroup();
+            sockets.add(socket);
+            updatePollingMode();
         }
         return true;
     }
 
     /** Closes a socket, and frees its port at once. */
     void close(final NodeSocket socket) {
-        final Map<String, Long> counted = socket.counters();
+        final Map<String, Long> socketCounters = socket.counters();
         socket.closeChannel();
-        synchronized (guard) {
-            if (!all.remove(socket)) {
+        synchronized (lock) {
+            if (!sockets.remove(socket)) {
                 return;
             }
-            counted.forEach((name, value) -> ended.merge(name, value, Long::sum));
-            regroup();
+            socketCounters.forEach((name, value) -> closedSocketCounters.merge(name, value, Long::sum));
+            updatePollingMode();
         }
-        freeCancelled();
+        purgeCancelledKeys();
     }
 
-    private void regroup() {
-        final boolean isFew = all.size() <= DIRECT_READS;
-        if (!isFew) {
+    private void updatePollingMode() {
+        final boolean readsDirectly = sockets.size() <= MAX_DIRECT_READ_SOCKETS;
+        if (!readsDirectly) {
             try {
-                Selector open = selector;
-                if (open == null) {
-                    open = Selector.open();
-                    selector = open;
+                Selector currentSelector = selector;
+                if (currentSelector == null) {
+                    currentSelector = Selector.open();
+                    selector = currentSelector;
                 }
-                for (final NodeSocket socket : all) {
-                    register(socket, open);
+                for (final NodeSocket socket : sockets) {
+                    register(socket, currentSelector);
                 }
             } catch (final IOException e) {
-                throw SocketErrors.failed("open a selector", e);
+                throw SocketErrors.operationFailed("open a selector", e);
             }
         }
-        direct = isFew ? all.toArray(NONE) : NONE;
+        directReadSockets = readsDirectly ? sockets.toArray(NO_SOCKETS) : NO_SOCKETS;
     }
 
     private static void register(final NodeSocket socket, final Selector selector) throws IOException {
@@ -91,39 +93,39 @@ final class NodeSockets {
         }
     }
 
-    /** Reads what has come, as far as the loop's budget goes. By the driving thread. */
+    /** Receives datagrams up to the loop's budget. Called by the polling thread. */
     void receive(final DatagramLoop loop) {
-        final NodeSocket[] few = direct;
-        if (few.length > 0) {
-            // Starting with another one each time: none is starved by a small limit.
-            turn = (turn + 1) & Integer.MAX_VALUE;
-            for (int i = 0; i < few.length && loop.mayReceive(); i++) {
-                loop.drain(few[few.length == 1 ? 0 : (turn + i) % few.length]);
+        final NodeSocket[] directSockets = directReadSockets;
+        if (directSockets.length > 0) {
+            // Rotate the start index so that a small limit does not starve a socket.
+            roundRobinIndex = (roundRobinIndex + 1) & Integer.MAX_VALUE;
+            for (int i = 0; i < directSockets.length && loop.canReceive(); i++) {
+                loop.drain(directSockets[directSockets.length == 1 ? 0 : (roundRobinIndex + i) % directSockets.length]);
             }
             return;
         }
-        final Selector open = selector;
-        if (open == null) {
+        final Selector currentSelector = selector;
+        if (currentSelector == null) {
             return;
         }
-        select(open, onSelected);
-        for (int turns = ready.size(); turns > 0 && loop.mayReceive(); turns--) {
+        select(currentSelector, onSelected);
+        for (int remaining = ready.size(); remaining > 0 && loop.canReceive(); remaining--) {
             final NodeSocket socket = ready.poll();
             if (socket == null) {
                 return;
             }
             socket.isQueued = false;
             if (!loop.drain(socket)) {
-                queue(socket);
+                enqueue(socket);
             }
         }
     }
 
     private void onSelected(final SelectionKey key) {
-        queue((NodeSocket) key.attachment());
+        enqueue((NodeSocket) key.attachment());
     }
 
-    private void queue(final NodeSocket socket) {
+    private void enqueue(final NodeSocket socket) {
         if (!socket.isQueued) {
             socket.isQueued = true;
             ready.add(socket);
@@ -131,18 +133,18 @@ final class NodeSockets {
     }
 
     /** Until its key leaves the selector, a closed socket keeps its descriptor and its port. */
-    private void freeCancelled() {
-        final Selector open = selector;
-        if (open != null) {
-            select(open, ignored -> {});
+    private void purgeCancelledKeys() {
+        final Selector currentSelector = selector;
+        if (currentSelector != null) {
+            select(currentSelector, ignored -> {});
         }
     }
 
-    private void select(final Selector open, final Consumer<SelectionKey> action) {
+    private void select(final Selector currentSelector, final Consumer<SelectionKey> action) {
         try {
-            open.selectNow(action);
+            currentSelector.selectNow(action);
         } catch (final IOException e) {
-            errors.onError(SocketErrors.failed("select", e));
+            errors.onError(SocketErrors.operationFailed("select", e));
         } catch (final ClosedSelectorException expected) {
             // Closed by another thread, which frees everything.
         }
@@ -150,29 +152,29 @@ final class NodeSockets {
 
     Map<String, Long> counters() {
         final Map<String, Long> sums;
-        final List<NodeSocket> open;
-        synchronized (guard) {
-            sums = new LinkedHashMap<>(ended);
-            open = List.copyOf(all);
+        final List<NodeSocket> openSockets;
+        synchronized (lock) {
+            sums = new LinkedHashMap<>(closedSocketCounters);
+            openSockets = List.copyOf(sockets);
         }
-        open.forEach(socket -> socket.counters().forEach((name, value) -> sums.merge(name, value, Long::sum)));
+        openSockets.forEach(socket -> socket.counters().forEach((name, value) -> sums.merge(name, value, Long::sum)));
         return sums;
     }
 
-    /** Closes all that are left, for good. */
+    /** Closes all remaining sockets and rejects new ones. */
     void closeAll() {
-        final List<NodeSocket> left;
-        synchronized (guard) {
+        final List<NodeSocket> remainingSockets;
+        synchronized (lock) {
             isClosed = true;
-            left = List.copyOf(all);
+            remainingSockets = List.copyOf(sockets);
         }
-        left.forEach(this::close);
-        final Selector open = selector;
-        if (open != null) {
+        remainingSockets.forEach(this::close);
+        final Selector currentSelector = selector;
+        if (currentSelector != null) {
             try {
-                open.close();
+                currentSelector.close();
             } catch (final IOException e) {
-                errors.onError(SocketErrors.failed("close the selector", e));
+                errors.onError(SocketErrors.operationFailed("close the selector", e));
             }
         }
     }

@@ -1,4 +1,4 @@
-/** The shell around the datagram layer: sockets, the clock, threads, and the options that its transports have in common. */
+/** The I/O side of the datagram transports: sockets, clock, threads and common options. */
 @NullMarked
 package io.fizeau.transports.datagram.node;
 

@@ -4,64 +4,63 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a mechanism did, by all connections of a node together. Written by the thread that drives; others may read, and see values that
- * may be a little old.
+ * Reliability protocol counters, summed over the connections of a node. Written by the polling thread; other threads
+ * may read slightly stale values.
  */
 @SuppressWarnings("PublicField") // counted on the hot path by the classes of this protocol
 public final class ArqCounters {
     /** Data datagrams sent for the first time. */
     public long sent;
-    /** Data datagrams sent again. */
-    public long resent;
+    /** Retransmitted data datagrams. */
+    public long retransmitted;
     /**
-     * Of those, how many were not needed: the peer got the data by another sending as well, or redundancy had restored it. Follows the
-     * peer's reports, so it lags behind by what the peer has not told yet.
+     * Spurious retransmissions: the peer also got the data from another transmission or from FEC. Based on the peer's
+     * feedback, so it lags.
      */
     public long spurious;
-    /** Data datagrams that came a second time. */
+    /** Duplicate data datagrams received. */
     public long duplicate;
-    /** Data datagrams that were taken in. */
+    /** Data datagrams accepted by the receiver. */
     public long received;
-    /** Data datagrams for which there was no room, or that came outside of the order that the mechanism can use. */
-    public long beyondWindow;
-    /** Datagrams that only acknowledge. */
-    public long acknowledgementsSent;
-    /** Datagrams that ask for a repetition. */
-    public long requestsSent;
-    /** Retransmission time-outs, or probe time-outs. */
+    /**
+     * Data datagrams dropped because they were outside the receive window, or out of order for a protocol that cannot
+     * reorder.
+     */
+    public long outOfWindow;
+    /** Standalone ACKs sent. */
+    public long acksSent;
+    /** NAKs sent. */
+    public long naksSent;
+    /** Retransmission timeouts (RTO) or probe timeouts (PTO). */
     public long timeouts;
-    /** Redundant datagrams sent. */
+    /** FEC repair datagrams sent. */
     public long repairsSent;
-    /** Data datagrams that redundancy restored. */
-    public long restored;
-    /** Heartbeats, and probes for a window update. */
+    /** Data datagrams recovered by FEC. */
+    public long recovered;
+    /** Heartbeats and window probes sent. */
     public long probesSent;
-    /** How often the socket took nothing. */
-    public long refusedBySocket;
+    /** Sends that the socket did not accept. */
+    public long socketBackPressured;
 
-    /** All zero. */
+    /** Creates zeroed counters. */
     public ArqCounters() {}
 
-    /**
-     * The values by name.
-     *
-     * @return a new map, in order of meaning.
-     */
+    /** Returns a snapshot of the counters by label, in declaration order. */
     public Map<String, Long> values() {
         final Map<String, Long> values = new LinkedHashMap<>();
         values.put("sent", sent);
-        values.put("resent", resent);
+        values.put("retransmitted", retransmitted);
         values.put("spurious", spurious);
         values.put("duplicate", duplicate);
         values.put("received", received);
-        values.put("beyondWindow", beyondWindow);
-        values.put("acknowledgementsSent", acknowledgementsSent);
-        values.put("requestsSent", requestsSent);
+        values.put("outOfWindow", outOfWindow);
+        values.put("acksSent", acksSent);
+        values.put("naksSent", naksSent);
         values.put("timeouts", timeouts);
         values.put("repairsSent", repairsSent);
-        values.put("restored", restored);
+        values.put("recovered", recovered);
         values.put("probesSent", probesSent);
-        values.put("refusedBySocket", refusedBySocket);
+        values.put("socketBackPressured", socketBackPressured);
         return values;
     }
 }

@@ -1,88 +1,83 @@
 package io.fizeau.transports.datagram.session;
 
 import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 
 /**
- * What sessions of a node have in common.
+ * The settings shared by the sessions of a node.
  *
- * @param kind the mechanism.
- * @param maxMessageBytes the longest message; must be the same at both ends.
- * @param maxDatagramBytes the longest datagram, header and all; must be the same at both ends.
- * @param windowDatagrams how many data datagrams a receiver keeps; must be the same at both ends.
- * @param gathers whether messages wait for a flush.
- * @param isDirect whether memory is outside the heap, for sockets.
- * @param connectTimeoutNs how long connecting may take.
- * @param idleTimeoutNs after how long without a word the peer is lost.
+ * @param protocolFactory the factory of the reliability protocol.
+ * @param maxMessageBytes the max message length; must match the peer.
+ * @param maxDatagramBytes the max datagram length, including the header; must match the peer.
+ * @param windowDatagrams the receive window in data datagrams; must match the peer.
+ * @param isBatched whether messages are batched until a flush.
+ * @param isDirect whether buffers are off-heap, for sockets.
+ * @param connectTimeoutNs the handshake timeout.
+ * @param idleTimeoutNs the time without a received datagram after which the peer is considered lost.
  */
 public record SessionSettings(
-        MechanismKind kind,
+        ReliabilityProtocolFactory protocolFactory,
         int maxMessageBytes,
         int maxDatagramBytes,
         int windowDatagrams,
-        boolean gathers,
+        boolean isBatched,
         boolean isDirect,
         long connectTimeoutNs,
         long idleTimeoutNs) {
-    /** How long a cookie is good, and for how long an ended connection is remembered. */
-    public static final long COOKIE_LIFE_NS = TimeUnit.SECONDS.toNanos(3);
+    /** The validity of a cookie, and the retention time of a closed connection's ID. */
+    public static final long COOKIE_LIFETIME_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Until the first OPEN is repeated; doubled each time, up to the longest. */
-    static final long FIRST_OPEN_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** The initial retransmission interval of OPEN. It doubles up to the max. */
+    static final long INITIAL_OPEN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** The longest wait between two of them. */
-    static final long LONGEST_OPEN_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(400);
+    /** The max retransmission interval of OPEN. */
+    static final long MAX_OPEN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
-    /** The round trip that is assumed where none could be measured (RFC 9002 section 6.2.2 has 333 ms, for the Internet). */
-    static final long UNKNOWN_RTT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** The RTT assumed without a sample. RFC 9002 section 6.2.2 uses 333 ms for the Internet. */
+    static final long DEFAULT_RTT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private static final int SILENCES_PER_TIMEOUT = 4;
-    private static final int PINGS_PER_SILENCE = 4;
+    private static final int KEEP_ALIVES_PER_TIMEOUT = 4;
+    private static final int PINGS_PER_KEEP_ALIVE = 4;
 
-    /**
-     * What one end of a connection holds for what it receives, by calculation. It is on the heap.
-     *
-     * @return bytes.
-     */
-    public long receivingBytes() {
-        return (long) kind.keptWindows() * BitUtil.findNextPositivePowerOfTwo(windowDatagrams) * maxDatagramBytes
-                + (kind.fragments() ? MemoryBudget.arrayBytes(maxMessageBytes) : 0);
+    /** Returns the calculated heap size of one session's receive buffers. */
+    public long receiveMemoryBytes() {
+        return (long) protocolFactory.receiveBufferWindows()
+                        * BitUtil.findNextPositivePowerOfTwo(windowDatagrams)
+                        * maxDatagramBytes
+                + (protocolFactory.supportsFragmentation() ? MemoryBudget.arrayBytes(maxMessageBytes) : 0);
     }
 
-    /**
-     * What one end of a connection holds for what it sends, by calculation.
-     *
-     * @return bytes.
-     */
-    public long sendingBytes() {
-        if (!kind.fragments()) {
+    /** Returns the calculated size of one session's send buffers. */
+    public long sendMemoryBytes() {
+        if (!protocolFactory.supportsFragmentation()) {
             return maxDatagramBytes;
         }
-        final int piecesOfMessage = maxMessageBytes / (maxDatagramBytes - kind.overheadBytes()) + 2;
-        return (long) BitUtil.findNextPositivePowerOfTwo(Math.max(windowDatagrams, piecesOfMessage)) * maxDatagramBytes;
+        final int segmentsPerMessage = maxMessageBytes / (maxDatagramBytes - protocolFactory.overheadBytes()) + 2;
+        return (long) BitUtil.findNextPositivePowerOfTwo(Math.max(windowDatagrams, segmentsPerMessage))
+                * maxDatagramBytes;
     }
 
-    /** How long a silence may last before the peer is asked whether it is there. */
+    /** Returns the idle time before the first keep-alive PING. */
     long keepAliveNs() {
-        return idleTimeoutNs / SILENCES_PER_TIMEOUT;
+        return idleTimeoutNs / KEEP_ALIVES_PER_TIMEOUT;
     }
 
-    /** After how long it is asked again: often, because on a bad link questions and answers are lost too. */
+    /** Returns the interval between PINGs. It is short because an impaired link also loses PINGs and PONGs. */
     long pingIntervalNs() {
-        return keepAliveNs() / PINGS_PER_SILENCE;
+        return keepAliveNs() / PINGS_PER_KEEP_ALIVE;
     }
 
-    MechanismSettings agreed(final long firstSent, final long firstReceived, final long initialRttNs) {
-        return new MechanismSettings(
+    ProtocolSettings protocolSettings(
+            final long initialSendSequence, final long initialReceiveSequence, final long initialRttNs) {
+        return new ProtocolSettings(
                 maxMessageBytes,
                 maxDatagramBytes,
                 windowDatagrams,
-                gathers,
+                isBatched,
                 isDirect,
-                firstSent,
-                firstReceived,
+                initialSendSequence,
+                initialReceiveSequence,
                 initialRttNs);
     }
 }

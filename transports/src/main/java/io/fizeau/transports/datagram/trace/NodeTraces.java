@@ -1,11 +1,12 @@
 package io.fizeau.transports.datagram.trace;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.DatagramTrace.ConnectionTraces;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.DatagramTraceFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,27 +18,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The traces of a node: its first {@value #MOST_CONNECTIONS} connections have one each, because a trace takes memory. They are readable
- * while the node is open, and become files when it closes. Thread-safe.
+ * The traces of a node. To limit memory, only the first {@value #MAX_CONNECTIONS} connections are traced. The traces
+ * are readable while the node is open and are written to files when it closes. Thread-safe.
  */
-public final class NodeTraces implements ConnectionTraces, AutoCloseable {
-    /** How many connections of a node are traced. */
-    public static final int MOST_CONNECTIONS = 4;
+public final class NodeTraces implements DatagramTraceFactory, AutoCloseable {
+    /** The max number of traced connections per node. */
+    public static final int MAX_CONNECTIONS = 4;
 
-    private static final String BOOT = "/proc/sys/kernel/random/boot_id";
-    private static final Set<NodeTraces> OPEN = ConcurrentHashMap.newKeySet();
+    private static final String BOOT_ID_PATH = "/proc/sys/kernel/random/boot_id";
+    private static final Set<NodeTraces> OPEN_INSTANCES = ConcurrentHashMap.newKeySet();
 
     private final TraceSettings settings;
     private final String transport;
     private final NodeContext context;
-    private final List<TraceRecorder> recorders = new ArrayList<>(); // under the lock of this
+    private final List<TraceRecorder> recorders = new ArrayList<>(); // guarded by this
 
     /**
-     * Of a node that opens.
+     * Creates the traces of a node.
      *
-     * @param settings whether to trace, and where traces are left.
+     * @param settings whether to trace, and the output directory.
      * @param transport the transport's name.
-     * @param context names the node, and is told if a file cannot be written.
+     * @param context supplies the node's name and the error handler for write failures.
      */
     public NodeTraces(final TraceSettings settings, final String transport, final NodeContext context) {
         this.settings = settings;
@@ -45,46 +46,40 @@ public final class NodeTraces implements ConnectionTraces, AutoCloseable {
         this.context = context;
     }
 
-    /**
-     * The traces of all nodes of this process that are open, as they are now.
-     *
-     * @return a new list; empty if nothing is traced.
-     */
-    public static List<Trace> ofThisProcess() {
-        return OPEN.stream().flatMap(traces -> traces.traces().stream()).toList();
+    /** Returns a snapshot of the traces of all open nodes in this process. */
+    public static List<Trace> snapshotAll() {
+        return OPEN_INSTANCES.stream()
+                .flatMap(traces -> traces.traces().stream())
+                .toList();
     }
 
     @Override
-    public synchronized DatagramTrace open(final long connectionId, final boolean isConnecting) {
-        if (settings.records() == 0 || recorders.size() == MOST_CONNECTIONS) {
+    public synchronized DatagramTrace open(final long connectionId, final boolean isClient) {
+        if (settings.records() == 0 || recorders.size() == MAX_CONNECTIONS) {
             return DatagramTrace.NONE;
         }
         final TraceHeader header = new TraceHeader(
                 connectionId,
-                isConnecting ? TraceHeader.Role.CLIENT : TraceHeader.Role.SERVER,
+                isClient ? TraceRole.CLIENT : TraceRole.SERVER,
                 ProcessHandle.current().pid(),
                 transport,
                 context.name(),
-                clock());
+                clockId());
         final TraceRecorder recorder = new TraceRecorder(header, settings.records());
         recorders.add(recorder);
-        OPEN.add(this);
+        OPEN_INSTANCES.add(this);
         return recorder;
     }
 
-    /**
-     * What was recorded so far.
-     *
-     * @return one for each traced connection.
-     */
+    /** Returns a snapshot of each traced connection. */
     public synchronized List<Trace> traces() {
         return recorders.stream().map(TraceRecorder::trace).toList();
     }
 
-    /** Leaves the files, if there is a directory for them. To be called once no connection is open any more. */
+    /** Writes the trace files if a directory is configured. Call after all connections have closed. */
     @Override
     public void close() {
-        OPEN.remove(this);
+        OPEN_INSTANCES.remove(this);
         settings.directory().ifPresent(directory -> {
             for (final Trace trace : traces()) {
                 try {
@@ -92,36 +87,35 @@ public final class NodeTraces implements ConnectionTraces, AutoCloseable {
                 } catch (final IOException e) {
                     context.errors()
                             .onError(new TransportException(
-                                    NextStep.FAIL_RUN, "a trace cannot be written to " + directory + ": " + e, e));
+                                    NextStep.FAIL_RUN, "cannot write a trace to " + directory + ": " + e, e));
                 }
             }
         });
     }
 
-    private static String clock() {
-        final String boot = HostFiles.ofThisHost().text(BOOT);
-        return HostFiles.isKnown(boot) ? boot.strip() : "";
+    private static String clockId() {
+        final String bootId = HostFiles.ofThisHost().text(BOOT_ID_PATH);
+        return HostFiles.isKnown(bootId) ? bootId.strip() : "";
     }
 
     /**
-     * Keeps what happens at one end of a connection in memory that is there beforehand: a record costs a few stores, allocates nothing and
-     * blocks nobody. When the memory is full the records that are there stay, so that messages have their whole stories from the first one
-     * on, and later ones are counted only.
+     * Records the events of one side of a connection into a preallocated buffer, without allocating or blocking. When
+     * the buffer is full, later records are only counted, so that the first messages keep their complete timelines.
      *
-     * <p>One thread at a time records. Any thread may take a {@link #trace()} meanwhile.
+     * <p>Single writer. Any thread may call {@link #trace()} concurrently.
      */
     public static final class TraceRecorder implements DatagramTrace {
         private final TraceHeader header;
         private final UnsafeBuffer records;
         private final int capacity;
         private final AtomicInteger size = new AtomicInteger();
-        private long notKept;
+        private long droppedCount;
 
         /**
-         * Makes room.
+         * Allocates the buffer.
          *
-         * @param header of which end it is.
-         * @param capacity how many records are kept, 32 bytes each.
+         * @param header identifies the connection and side.
+         * @param capacity the max number of records, 32 bytes each.
          */
         public TraceRecorder(final TraceHeader header, final int capacity) {
             this.header = header;
@@ -132,28 +126,28 @@ public final class NodeTraces implements ConnectionTraces, AutoCloseable {
 
         @Override
         public void record(
-                final long nowNs, final Event event, final long number, final long sequence, final int length) {
+                final long nowNs,
+                final DatagramTraceEvent event,
+                final long number,
+                final long sequence,
+                final int length) {
             final int index = size.getPlain();
             if (index == capacity) {
-                notKept++;
+                droppedCount++;
                 return;
             }
-            final int at = index * Trace.RECORD_BYTES;
-            records.putLong(at + Trace.NOW_NS, nowNs, ByteOrder.LITTLE_ENDIAN);
-            records.putLong(at + Trace.NUMBER, number, ByteOrder.LITTLE_ENDIAN);
-            records.putLong(at + Trace.SEQUENCE, sequence, ByteOrder.LITTLE_ENDIAN);
-            records.putInt(at + Trace.LENGTH, length, ByteOrder.LITTLE_ENDIAN);
-            records.putInt(at + Trace.EVENT, Trace.code(event), ByteOrder.LITTLE_ENDIAN);
+            final int offset = index * Trace.RECORD_BYTES;
+            records.putLong(offset + Trace.TIMESTAMP_OFFSET, nowNs, ByteOrder.LITTLE_ENDIAN);
+            records.putLong(offset + Trace.NUMBER_OFFSET, number, ByteOrder.LITTLE_ENDIAN);
+            records.putLong(offset + Trace.SEQUENCE_OFFSET, sequence, ByteOrder.LITTLE_ENDIAN);
+            records.putInt(offset + Trace.LENGTH_OFFSET, length, ByteOrder.LITTLE_ENDIAN);
+            records.putInt(offset + Trace.EVENT_OFFSET, Trace.code(event), ByteOrder.LITTLE_ENDIAN);
             size.setRelease(index + 1);
         }
 
-        /**
-         * What was recorded so far.
-         *
-         * @return a view that later records do not change.
-         */
+        /** Returns a snapshot of the records so far. */
         public Trace trace() {
-            return new Trace(header, records, size.getAcquire(), notKept);
+            return new Trace(header, records, size.getAcquire(), droppedCount);
         }
     }
 }

@@ -1,86 +1,64 @@
 package io.fizeau.transports.datagram.trace;
 
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * What happened at one end of a connection, in the order in which it did. What is in it does not change any more, though the memory may
- * be that of a recorder which goes on. Thread-safe.
+ * The events of one side of a connection in chronological order. The records are immutable, although an active recorder
+ * may share the buffer. Thread-safe.
  *
- * @param header of which end it is.
- * @param records as they lie; not to be changed.
- * @param size how many records there are.
- * @param notKept how many there would be beside, later ones, had there been room; may be a little old while the recorder goes on.
+ * @param header identifies the connection and side.
+ * @param records the encoded records; must not be modified.
+ * @param size the number of records.
+ * @param droppedCount the number of records dropped because the buffer was full; may be stale while recording.
  */
-public record Trace(TraceHeader header, DirectBuffer records, int size, long notKept) {
+public record Trace(TraceHeader header, DirectBuffer records, int size, long droppedCount) {
     static final int RECORD_BYTES = 32;
-    static final int NOW_NS = 0;
-    static final int NUMBER = 8;
-    static final int SEQUENCE = 16;
-    static final int LENGTH = 24;
-    static final int EVENT = 28;
-
-    /** An event's code is its place. In a file too: a new one goes to the end, any other change is a new version of the file. */
-    private static final List<Event> EVENTS = List.of(Event.values());
+    static final int TIMESTAMP_OFFSET = 0;
+    static final int NUMBER_OFFSET = 8;
+    static final int SEQUENCE_OFFSET = 16;
+    static final int LENGTH_OFFSET = 24;
+    static final int EVENT_OFFSET = 28;
 
     /**
-     * When.
-     *
-     * @param index of the record, from 0.
-     * @return ns of the clock that the header names.
+     * Events by code. The code is the ordinal and part of the file format: append new events; any other change needs a
+     * new version.
      */
-    public long nowNs(final int index) {
-        return records.getLong(index * RECORD_BYTES + NOW_NS, ByteOrder.LITTLE_ENDIAN);
+    private static final List<DatagramTraceEvent> EVENTS = List.of(DatagramTraceEvent.values());
+
+    /** Returns the timestamp of a record, on the clock that the header identifies. */
+    public long timestampNs(final int index) {
+        return records.getLong(index * RECORD_BYTES + TIMESTAMP_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /**
-     * What.
-     *
-     * @param index of the record, from 0.
-     * @return the event.
-     */
-    public Event event(final int index) {
-        return EVENTS.get(records.getInt(index * RECORD_BYTES + EVENT, ByteOrder.LITTLE_ENDIAN));
+    /** Returns the event of a record. */
+    public DatagramTraceEvent event(final int index) {
+        return EVENTS.get(records.getInt(index * RECORD_BYTES + EVENT_OFFSET, ByteOrder.LITTLE_ENDIAN));
     }
 
-    /**
-     * The number, as the event has it.
-     *
-     * @param index of the record, from 0.
-     * @return a number.
-     */
+    /** Returns the event-specific number of a record. */
     public long number(final int index) {
-        return records.getLong(index * RECORD_BYTES + NUMBER, ByteOrder.LITTLE_ENDIAN);
+        return records.getLong(index * RECORD_BYTES + NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /**
-     * Which data datagram.
-     *
-     * @param index of the record, from 0.
-     * @return the number of its piece, or -1.
-     */
+    /** Returns the segment sequence number of a record, or -1. */
     public long sequence(final int index) {
-        return records.getLong(index * RECORD_BYTES + SEQUENCE, ByteOrder.LITTLE_ENDIAN);
+        return records.getLong(index * RECORD_BYTES + SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /**
-     * The length, as the event has it.
-     *
-     * @param index of the record, from 0.
-     * @return bytes, or what the event says.
-     */
+    /** Returns the length of a record's payload in bytes, or an event-specific value. */
     public int length(final int index) {
-        return records.getInt(index * RECORD_BYTES + LENGTH, ByteOrder.LITTLE_ENDIAN);
+        return records.getInt(index * RECORD_BYTES + LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    @SuppressWarnings("EnumOrdinal") // on the hot path; the places are part of the file's format, which has a version
-    static int code(final Event event) {
+    @SuppressWarnings("EnumOrdinal") // hot path; the ordinals are part of the versioned file format
+    static int code(final DatagramTraceEvent event) {
         return event.ordinal();
     }
 
-    static boolean isCode(final int code) {
+    static boolean isValidCode(final int code) {
         return code >= 0 && code < EVENTS.size();
     }
 }

@@ -16,84 +16,78 @@ import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Traces as files; all numbers are little-endian.
+ * Reads and writes trace files. All integers are little-endian.
  *
  * <table>
- * <caption>A file</caption>
- * <tr><th>at</th><th>bytes</th><th>what</th></tr>
+ * <caption>File header</caption>
+ * <tr><th>offset</th><th>bytes</th><th>field</th></tr>
  * <tr><td>0</td><td>8</td><td>{@code FZTRACE} and a zero</td></tr>
  * <tr><td>8</td><td>4</td><td>version: 1</td></tr>
- * <tr><td>12</td><td>4</td><td>where the records begin</td></tr>
- * <tr><td>16</td><td>4</td><td>bytes of a record: 32</td></tr>
- * <tr><td>20</td><td>4</td><td>role: 0 connected, 1 accepted</td></tr>
+ * <tr><td>12</td><td>4</td><td>offset of the first record</td></tr>
+ * <tr><td>16</td><td>4</td><td>record length: 32</td></tr>
+ * <tr><td>20</td><td>4</td><td>role: 0 client, 1 server</td></tr>
  * <tr><td>24</td><td>8</td><td>connection id</td></tr>
- * <tr><td>32</td><td>8</td><td>process</td></tr>
- * <tr><td>40</td><td>8</td><td>records</td></tr>
- * <tr><td>48</td><td>8</td><td>how many later ones were not kept</td></tr>
- * <tr><td>56</td><td></td><td>transport, node and clock: each 2 bytes of length and its UTF-8</td></tr>
+ * <tr><td>32</td><td>8</td><td>process ID</td></tr>
+ * <tr><td>40</td><td>8</td><td>record count</td></tr>
+ * <tr><td>48</td><td>8</td><td>dropped record count</td></tr>
+ * <tr><td>56</td><td></td><td>transport, node and clock: each UTF-8 with a 2-byte length prefix</td></tr>
  * </table>
  *
  * <table>
- * <caption>A record</caption>
- * <tr><th>at</th><th>bytes</th><th>what</th></tr>
- * <tr><td>0</td><td>8</td><td>when, ns</td></tr>
+ * <caption>Record</caption>
+ * <tr><th>offset</th><th>bytes</th><th>field</th></tr>
+ * <tr><td>0</td><td>8</td><td>timestamp in ns</td></tr>
  * <tr><td>8</td><td>8</td><td>number</td></tr>
  * <tr><td>16</td><td>8</td><td>sequence</td></tr>
  * <tr><td>24</td><td>4</td><td>length</td></tr>
- * <tr><td>28</td><td>4</td><td>event: its place in
- *     {@link io.fizeau.transports.datagram.session.DatagramTrace.Event}</td></tr>
+ * <tr><td>28</td><td>4</td><td>event: ordinal of
+ *     {@link io.fizeau.transports.datagram.session.DatagramTraceEvent}</td></tr>
  * </table>
  *
  * Stateless and thread-safe.
  */
 public final class TraceFile {
-    /** How the name of each ends. */
+    /** The file name extension. */
     public static final String SUFFIX = ".trace";
 
     private static final byte[] MAGIC = "FZTRACE\0".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
-    private static final int CONNECTED = 0;
-    private static final int ACCEPTED = 1;
-    private static final int FIXED_BYTES = 56;
-    private static final int MOST_HEADER_BYTES = 1 << 16;
+    private static final int ROLE_CLIENT = 0;
+    private static final int ROLE_SERVER = 1;
+    private static final int FIXED_HEADER_BYTES = 56;
+    private static final int MAX_HEADER_BYTES = 1 << 16;
 
     private TraceFile() {}
 
-    /**
-     * The name of a trace's file.
-     *
-     * @param header of which end it is.
-     * @return process, node, connection id and role.
-     */
-    static String name(final TraceHeader header) {
+    /** Returns the file name, made of process ID, node, connection ID and role. */
+    static String fileName(final TraceHeader header) {
         return header.pid() + "-" + header.node().replaceAll("[^A-Za-z0-9._]", "_") + '-'
                 + String.format(Locale.ROOT, "%016x", header.connectionId()) + '-'
                 + header.role().name().toLowerCase(Locale.ROOT) + SUFFIX;
     }
 
     /**
-     * Writes a file, which appears whole or not at all.
+     * Writes a trace file atomically and returns its path.
      *
-     * @param directory where to; made if it is missing.
-     * @param trace what to write.
-     * @return the file.
-     * @throws IOException if it cannot be written.
+     * @param directory the target directory; created if missing.
+     * @throws IOException if the file cannot be written.
      */
     public static Path write(final Path directory, final Trace trace) throws IOException {
         Files.createDirectories(directory);
-        final Path file = directory.resolve(name(trace.header()));
-        final Path aside = directory.resolve(UUID.randomUUID() + ".part");
+        final Path file = directory.resolve(fileName(trace.header()));
+        final Path tempFile = directory.resolve(UUID.randomUUID() + ".part");
         final ByteBuffer records = ByteBuffer.allocate(trace.size() * Trace.RECORD_BYTES);
         trace.records().getBytes(0, records, records.capacity());
-        try (FileChannel channel = FileChannel.open(aside, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            writeAll(channel, header(trace));
+        try (FileChannel channel =
+                FileChannel.open(tempFile, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            writeAll(channel, encodeHeader(trace));
             writeAll(channel, records.flip().limit(records.capacity()));
         } catch (final IOException e) {
-            // On a full disk it would take the space of what matters more.
-            Files.deleteIfExists(aside);
+            // Do not leave a partial file on a full disk.
+            Files.deleteIfExists(tempFile);
             throw e;
         }
-        Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         return file;
     }
 
@@ -103,10 +97,10 @@ public final class TraceFile {
         }
     }
 
-    private static ByteBuffer header(final Trace trace) {
+    private static ByteBuffer encodeHeader(final Trace trace) {
         final TraceHeader header = trace.header();
         final byte[][] texts = {utf8(header.transport()), utf8(header.node()), utf8(header.clock())};
-        int bytes = FIXED_BYTES;
+        int bytes = FIXED_HEADER_BYTES;
         for (final byte[] text : texts) {
             bytes += Short.BYTES + text.length;
         }
@@ -116,11 +110,11 @@ public final class TraceFile {
                 .putInt(VERSION)
                 .putInt(bytes)
                 .putInt(Trace.RECORD_BYTES)
-                .putInt(header.role() == TraceHeader.Role.CLIENT ? CONNECTED : ACCEPTED)
+                .putInt(header.role() == TraceRole.CLIENT ? ROLE_CLIENT : ROLE_SERVER)
                 .putLong(header.connectionId())
                 .putLong(header.pid())
                 .putLong(trace.size())
-                .putLong(trace.notKept());
+                .putLong(trace.droppedCount());
         for (final byte[] text : texts) {
             buffer.putShort((short) text.length).put(text);
         }
@@ -133,11 +127,10 @@ public final class TraceFile {
     }
 
     /**
-     * Reads a file.
+     * Reads a trace file.
      *
-     * @param file the file.
-     * @return what is in it.
-     * @throws TransportException if it cannot be read, is no trace, is cut short, or of a younger version; one line that names it.
+     * @throws TransportException if the file is unreadable, invalid, truncated or of an unsupported version. The
+     *     one-line message names the file.
      */
     public static Trace read(final Path file) {
         final byte[] bytes;
@@ -158,63 +151,64 @@ public final class TraceFile {
      * @throws TransportException if the content is not a valid trace.
      */
     public static Trace parse(final String file, final byte[] bytes) {
-        if (bytes.length < FIXED_BYTES || !Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-            throw TransportException.badRequest(file + " is no trace: it does not begin like one");
+        if (bytes.length < FIXED_HEADER_BYTES || !Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+            throw TransportException.badRequest(file + " is not a trace file: invalid header");
         }
         final ByteBuffer buffer =
                 ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(MAGIC.length);
         final int version = buffer.getInt();
         if (version != VERSION) {
             throw TransportException.badRequest(
-                    file + " is a trace of version " + version + ", and this program reads version " + VERSION);
+                    file + " has trace format version " + version + ", but this program supports version " + VERSION);
         }
-        final int begin = buffer.getInt();
+        final int recordsOffset = buffer.getInt();
         final int recordBytes = buffer.getInt();
         final int role = buffer.getInt();
         final long connectionId = buffer.getLong();
         final long pid = buffer.getLong();
         final long size = buffer.getLong();
-        final long notKept = buffer.getLong();
-        if (begin < FIXED_BYTES
-                || begin > Math.min(MOST_HEADER_BYTES, bytes.length)
+        final long droppedCount = buffer.getLong();
+        if (recordsOffset < FIXED_HEADER_BYTES
+                || recordsOffset > Math.min(MAX_HEADER_BYTES, bytes.length)
                 || recordBytes != Trace.RECORD_BYTES
-                || (role != CONNECTED && role != ACCEPTED)
-                || notKept < 0
+                || (role != ROLE_CLIENT && role != ROLE_SERVER)
+                || droppedCount < 0
                 || size < 0
-                || size != (bytes.length - begin) / recordBytes
-                || (bytes.length - begin) % recordBytes != 0) {
-            throw broken(file);
+                || size != (bytes.length - recordsOffset) / recordBytes
+                || (bytes.length - recordsOffset) % recordBytes != 0) {
+            throw corruptFile(file);
         }
         final TraceHeader header = new TraceHeader(
                 connectionId,
-                role == CONNECTED ? TraceHeader.Role.CLIENT : TraceHeader.Role.SERVER,
+                role == ROLE_CLIENT ? TraceRole.CLIENT : TraceRole.SERVER,
                 pid,
-                text(file, buffer, begin),
-                text(file, buffer, begin),
-                text(file, buffer, begin));
-        final UnsafeBuffer records = new UnsafeBuffer(bytes, begin, bytes.length - begin);
+                readString(file, buffer, recordsOffset),
+                readString(file, buffer, recordsOffset),
+                readString(file, buffer, recordsOffset));
+        final UnsafeBuffer records = new UnsafeBuffer(bytes, recordsOffset, bytes.length - recordsOffset);
         for (int i = 0; i < size; i++) {
-            if (!Trace.isCode(records.getInt(i * Trace.RECORD_BYTES + Trace.EVENT, ByteOrder.LITTLE_ENDIAN))) {
-                throw broken(file);
+            if (!Trace.isValidCode(
+                    records.getInt(i * Trace.RECORD_BYTES + Trace.EVENT_OFFSET, ByteOrder.LITTLE_ENDIAN))) {
+                throw corruptFile(file);
             }
         }
-        return new Trace(header, records, (int) size, notKept);
+        return new Trace(header, records, (int) size, droppedCount);
     }
 
-    private static String text(final String file, final ByteBuffer buffer, final int end) {
+    private static String readString(final String file, final ByteBuffer buffer, final int end) {
         if (end - buffer.position() < Short.BYTES) {
-            throw broken(file);
+            throw corruptFile(file);
         }
         final int length = buffer.getShort();
         if (length < 0 || length > end - buffer.position()) {
-            throw broken(file);
+            throw corruptFile(file);
         }
         final byte[] bytes = new byte[length];
         buffer.get(bytes);
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static TransportException broken(final String file) {
-        return TransportException.badRequest(file + " is broken: its length or its header cannot be those of a trace");
+    private static TransportException corruptFile(final String file) {
+        return TransportException.badRequest(file + " is corrupt: invalid length, header or event code");
     }
 }

@@ -1,33 +1,28 @@
 package io.fizeau.transports.datagram.trace;
 
 /**
- * Of which end of which connection a trace is.
+ * Identifies the connection and side of a trace.
  *
- * @param connectionId the same at both ends.
- * @param role which end.
- * @param pid the process.
+ * @param connectionId the connection ID, equal on both sides.
+ * @param role the side.
+ * @param pid the process ID.
  * @param transport the transport's name, without options.
  * @param node the node's name.
- * @param clock names the clock of the times: two traces with the same name, which is not empty, can be compared. It is the kernel's
- *     identity of this boot, because {@link System#nanoTime()} counts from the boot for all processes; empty where there is none.
+ * @param clock the clock ID; traces with the same non-empty ID have comparable timestamps. It is the kernel's boot ID,
+ *     because all processes share the origin of {@link System#nanoTime()} within a boot. Empty if unavailable.
  */
-public record TraceHeader(long connectionId, Role role, long pid, String transport, String node, String clock) {
-    /** How the transport's name ends where a group of members serves the client: the messages' pieces are their copies, one for each member. */
-    public static final String OF_GROUP = " group";
+public record TraceHeader(long connectionId, TraceRole role, long pid, String transport, String node, String clock) {
+    /**
+     * The suffix of the transport name in a cluster trace, where the segments of a message represent its replicas, one
+     * per node.
+     */
+    public static final String CLUSTER_SUFFIX = " cluster";
 
-    /** So many pieces a message of a group has, of which members take as many as there are. */
-    public static final int COPIES = 16;
+    /** The sequence numbers reserved per message in a cluster trace; each node uses one. */
+    public static final int MAX_REPLICAS = 16;
 
-    /** {@return whether the ends are the leader of a group, which sends, and its other members} */
-    public boolean isOfGroup() {
-        return transport.endsWith(OF_GROUP);
-    }
-
-    /** The ends of a connection. */
-    public enum Role {
-        /** The one that connected. */
-        CLIENT,
-        /** The one that accepted. */
-        SERVER
+    /** Returns whether the sender is a cluster's leader and the receivers are its followers. */
+    public boolean isCluster() {
+        return transport.endsWith(CLUSTER_SUFFIX);
     }
 }

@@ -6,37 +6,36 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Whether nodes trace, from two properties of this JVM that are read when a node is opened. Immutable.
+ * Trace configuration, read from two system properties when a node opens. Immutable.
  *
- * @param records how many records each traced connection keeps, the oldest ones; 0 to trace nothing. From the property
- *     {@value #RECORDS}; without it {@value #DEFAULT_RECORDS} if there is a directory, else 0.
- * @param directory where a node that closes leaves its traces, made if it is missing; from the property {@value #DIRECTORY}. Empty
- *     to keep them in memory alone.
+ * @param records the max number of records per traced connection, or 0 to disable tracing. Set by {@value #RECORDS_PROPERTY};
+ *     the default is {@value #DEFAULT_RECORDS} if a directory is set, otherwise 0.
+ * @param directory where a closing node writes its traces; created if missing. Set by {@value #DIRECTORY_PROPERTY}. Empty to
+ *     keep traces in memory only.
  */
 public record TraceSettings(int records, Optional<Path> directory) {
-    /** The property with the directory. */
-    public static final String DIRECTORY = "fizeau.traceDirectory";
+    /** The system property for the output directory. */
+    public static final String DIRECTORY_PROPERTY = "fizeau.traceDirectory";
 
-    /** The property with the number of records. */
-    public static final String RECORDS = "fizeau.traceRecords";
+    /** The system property for the record count. */
+    public static final String RECORDS_PROPERTY = "fizeau.traceRecords";
 
-    /** About a million, which take 32 MiB of memory for each connection. */
+    /** The default record count, which takes 32 MiB per connection. */
     public static final int DEFAULT_RECORDS = 1 << 20;
 
-    /** What fits into one piece of memory. */
-    private static final int MOST_RECORDS = 1 << 25;
+    /** Limited by the max size of one buffer. */
+    private static final int MAX_RECORDS = 1 << 25;
 
-    private static final Option<Integer> COUNT =
-            Option.integer("traceRecords", 0, 0, MOST_RECORDS, "how many records each traced connection keeps");
+    private static final Option<Integer> RECORDS_OPTION =
+            Option.integer("traceRecords", 0, 0, MAX_RECORDS, "max number of records per traced connection");
 
     /**
-     * From the properties of this JVM.
+     * Reads the settings from the system properties.
      *
-     * @return the settings.
-     * @throws TransportException if the number is none, or out of range.
+     * @throws TransportException if the record count is not a number or is out of range.
      */
-    public static TraceSettings fromSystem() {
-        return parse(System.getProperty(DIRECTORY, ""), System.getProperty(RECORDS, ""));
+    public static TraceSettings fromSystemProperties() {
+        return parse(System.getProperty(DIRECTORY_PROPERTY, ""), System.getProperty(RECORDS_PROPERTY, ""));
     }
 
     static TraceSettings parse(final String directory, final String records) {
@@ -44,6 +43,6 @@ public record TraceSettings(int records, Optional<Path> directory) {
         if (records.isEmpty()) {
             return new TraceSettings(path.isPresent() ? DEFAULT_RECORDS : 0, path);
         }
-        return new TraceSettings(COUNT.parse(records), path);
+        return new TraceSettings(RECORDS_OPTION.parse(records), path);
     }
 }

@@ -1,4 +1,6 @@
-/** What happened to each message and datagram of a connection, kept in memory and, when its node closes, in a file. */
+/**
+ * Per-connection traces of message and datagram events, recorded in memory and written to files when the node closes.
+ */
 @NullMarked
 package io.fizeau.transports.datagram.trace;
 

@@ -2,54 +2,54 @@ package io.fizeau.transports.link.impair;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
-import io.fizeau.transports.link.impair.ImpairedPath.PathLimits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bad link: what happens to packets each way, and the seed from which all that is random follows. Immutable.
+ * A network impairment: the settings of both directions and the random seed. Immutable.
  *
- * <p>Its text form is words with values, parted by colons, such as {@code loss=1%:burst=4:delay=5ms:seed=42}; {@code none} is the
- * good link. A word holds for both ways; with {@code up.} before it for the way to the server only, with {@code down.} for the way
- * back only. There are no commas, because JMH parts parameters at them.
+ * <p>The text form is a colon-separated list of parameters, such as {@code loss=1%:burst=4:delay=5ms:seed=42}; {@code none} means no
+ * impairment. A parameter applies to both directions, unless it has the prefix {@code up.} (to the server) or {@code down.} (to the
+ * client). Commas are not allowed, because JMH splits parameter values at them.
  *
  * <table>
- * <caption>Words</caption>
- * <tr><td>{@code loss=1%}</td><td>random loss, independent of packet to packet; down to 0.0001%</td></tr>
- * <tr><td>{@code burst=4}, {@code burst=4ms}</td><td>beside loss: the mean burst, in packets or in time</td></tr>
- * <tr><td>{@code gilbert=0.0025/0.25}</td><td>bursts by the transitions good to bad and bad to good</td></tr>
- * <tr><td>{@code drops=3;17;90}</td><td>these packets are lost, counted from 0</td></tr>
- * <tr><td>{@code blackout=2s+300ms}</td><td>from 2 s after the first packet all is lost for 300 ms; several with {@code ;}</td></tr>
- * <tr><td>{@code delay=5ms}</td><td>each packet takes so long</td></tr>
- * <tr><td>{@code jitter=1ms}</td><td>the delay is uniform over delay - jitter to delay + jitter, in order</td></tr>
- * <tr><td>{@code reorder=1%}</td><td>so many packets are overtaken</td></tr>
- * <tr><td>{@code places=2}</td><td>beside reorder: by so many later ones</td></tr>
- * <tr><td>{@code hold=10ms}</td><td>beside reorder: such a packet waits no longer than this for them</td></tr>
- * <tr><td>{@code duplicate=0.1%}</td><td>so many packets arrive twice</td></tr>
- * <tr><td>{@code corrupt=0.01%}</td><td>of so many packets a bit is turned over</td></tr>
- * <tr><td>{@code rate=50mbit}</td><td>bits a second, with a queue before it</td></tr>
- * <tr><td>{@code queue=64k}</td><td>beside rate: bytes that may wait; what comes beyond is lost</td></tr>
- * <tr><td>{@code pairs=0-1/1ms;0-2/5ms}</td><td>members of a group: the delay between two of them, both ways</td></tr>
- * <tr><td>{@code seed=42}</td><td>what is random follows from it</td></tr>
+ * <caption>Parameters</caption>
+ * <tr><td>{@code loss=1%}</td><td>independent random loss, in steps of 0.0001%</td></tr>
+ * <tr><td>{@code burst=4}, {@code burst=4ms}</td><td>with loss: the mean burst length in packets or time</td></tr>
+ * <tr><td>{@code gilbert=0.0025/0.25}</td><td>Gilbert model: good-to-bad and bad-to-good probabilities</td></tr>
+ * <tr><td>{@code drops=3;17;90}</td><td>zero-based indices of packets to drop</td></tr>
+ * <tr><td>{@code blackout=2s+300ms}</td><td>total loss for 300 ms, from 2 s after the first packet; separate several with {@code ;}</td></tr>
+ * <tr><td>{@code delay=5ms}</td><td>one-way delay</td></tr>
+ * <tr><td>{@code jitter=1ms}</td><td>uniform delay variation of plus or minus this value, without reordering</td></tr>
+ * <tr><td>{@code reorder=1%}</td><td>fraction of reordered packets</td></tr>
+ * <tr><td>{@code distance=2}</td><td>with reorder: the reordering distance in packets</td></tr>
+ * <tr><td>{@code hold=10ms}</td><td>with reorder: the max extra delay of a reordered packet</td></tr>
+ * <tr><td>{@code duplicate=0.1%}</td><td>fraction of duplicated packets</td></tr>
+ * <tr><td>{@code corrupt=0.01%}</td><td>fraction of packets with one flipped bit</td></tr>
+ * <tr><td>{@code rate=50mbit}</td><td>rate limit in bits per second</td></tr>
+ * <tr><td>{@code queue=64k}</td><td>with rate: the size of the drop-tail queue in bytes</td></tr>
+ * <tr><td>{@code pairs=0-1/1ms;0-2/5ms}</td><td>one-way delays between pairs of cluster nodes</td></tr>
+ * <tr><td>{@code seed=42}</td><td>random seed</td></tr>
  * </table>
  *
- * <p>Between the members of a group happens what happens on the way to the server, but for the delays of {@code pairs}.
+ * <p>Traffic between cluster nodes uses the to-server settings, except for the delays in {@code pairs}.
  *
- * @param toServer what happens on the way to the server.
- * @param toClient what happens on the way back.
+ * @param toServer the settings from client to server.
+ * @param toClient the settings from server to client.
  * @param seed the seed; {@link #DEFAULT_SEED} if none was given.
- * @param isSeeded whether the seed was given and so stands in the text form.
- * @param pairs members with a delay of their own.
+ * @param isSeeded whether the seed is explicit and therefore appears in the text form.
+ * @param pairs the delay overrides between cluster nodes.
  */
-public record Impairment(OneWay toServer, OneWay toClient, long seed, boolean isSeeded, List<Pair> pairs) {
-    /** The seed of an impairment in which none was given. */
+public record Impairment(
+        PathImpairment toServer, PathImpairment toClient, long seed, boolean isSeeded, List<NodePairDelay> pairs) {
+    /** The seed used if none is given. */
     public static final long DEFAULT_SEED = 42;
 
-    /** The good link. */
-    public static final Impairment NONE = new Impairment(OneWay.NONE, OneWay.NONE, DEFAULT_SEED, false, List.of());
+    /** No impairment. */
+    public static final Impairment NONE =
+            new Impairment(PathImpairment.NONE, PathImpairment.NONE, DEFAULT_SEED, false, List.of());
 
     /** Copies the list. */
     public Impairment {
@@ -57,144 +57,80 @@ public record Impairment(OneWay toServer, OneWay toClient, long seed, boolean is
     }
 
     /**
-     * Reads the text form.
+     * Parses the text form.
      *
-     * @param text words with values as above, or {@code none}.
-     * @return the impairment.
-     * @throws TransportException with the next step STOP, if it cannot be: the message is one line with the word, its value, the
-     *     limit and the known words.
+     * @throws TransportException with the next step STOP if the text is invalid. The one-line message states the
+     *     parameter, its value, the limit and the known parameters.
      */
     public static Impairment parse(final String text) {
         return ImpairmentParser.parse(text);
     }
 
     /**
-     * The canonical text form: {@link #parse} makes an equal impairment of it, and equal impairments have the same.
-     *
-     * @return the text.
+     * Returns the canonical text form, which round-trips through {@link #parse} and is the same for equal impairments.
      */
     public String text() {
-        return ImpairmentText.text(this);
+        return ImpairmentFormatter.format(this);
     }
 
     /**
-     * The same with another seed.
+     * Returns a copy with another seed.
      *
-     * @param newSeed the seed. Take seeds from a mix: because of the rule for independent loss, seeds that differ in few bits lose
-     *     almost the same packets.
-     * @return the impairment.
+     * @param newSeed a well-mixed seed. With independent loss, seeds that differ in few bits lose almost the same
+     *     packets.
      */
     public Impairment withSeed(final long newSeed) {
         return new Impairment(toServer, toClient, newSeed, true, pairs);
     }
 
-    /** {@return the same link without lost packets and blackouts} */
+    /** Returns a copy without loss, drops and blackouts. */
     public Impairment withoutLoss() {
         return new Impairment(toServer.withoutLoss(), toClient.withoutLoss(), seed, isSeeded, pairs);
     }
 
-    /**
-     * Whether nothing happens to packets, whatever the seed.
-     *
-     * @return true if so.
-     */
+    /** Returns whether packets are unaffected, regardless of the seed. */
     public boolean isNone() {
         return toServer.isNone() && toClient.isNone() && pairs.isEmpty();
     }
 
-    /**
-     * What happens on one way.
-     *
-     * @param direction the way.
-     * @return what happens.
-     */
-    public OneWay direction(final Direction direction) {
-        return direction == Direction.TO_SERVER ? toServer : toClient;
+    /** Returns the settings of one direction. */
+    public PathImpairment direction(final LinkDirection direction) {
+        return direction == LinkDirection.TO_SERVER ? toServer : toClient;
     }
 
-    /**
-     * The machine that does it.
-     *
-     * @param direction the way.
-     * @param limits how much room it has.
-     * @return a new one that has seen no packet.
-     */
-    public ImpairedPath path(final Direction direction, final PathLimits limits) {
+    /** Creates the path that applies this impairment to one direction. */
+    public ImpairedPath newPath(final LinkDirection direction, final PathLimits limits) {
         return new ImpairedPath(direction(direction), direction.seed(seed), limits);
     }
 
     /**
-     * The machine between two members of a group.
+     * Creates the path between two cluster nodes.
      *
-     * @param from the member that sends, from 0.
-     * @param to the member that receives.
-     * @param limits how much room it has.
-     * @return a new one that has seen no packet.
+     * @param from the zero-based ID of the sender.
+     * @param to the zero-based ID of the receiver.
      */
-    public ImpairedPath path(final int from, final int to, final PathLimits limits) {
+    public ImpairedPath newPath(final int from, final int to, final PathLimits limits) {
         return new ImpairedPath(
                 between(from, to), SplitMix64.mix(seed ^ (from + 1L) << Short.SIZE ^ (to + 1L)), limits);
     }
 
-    private OneWay between(final int from, final int to) {
+    private PathImpairment between(final int from, final int to) {
         return pairs.stream()
-                .filter(pair -> pair.joins(from, to))
+                .filter(pair -> pair.connects(from, to))
                 .findFirst()
                 .map(pair -> toServer.withDelay(pair.delayNs()))
                 .orElse(toServer);
     }
 
     /**
-     * Two members of a group.
+     * Returns the ascending zero-based indices that the loss model and the drop list lose among the first packets, for
+     * links that precompute their losses.
      *
-     * @param one a member, from 0.
-     * @param other another member.
-     * @param delayNs how long a packet takes between them, in ns.
+     * @param packets the number of packets to evaluate.
+     * @throws TransportException if the loss depends on arrival times (time-based bursts).
      */
-    public record Pair(int one, int other, long delayNs) {
-        private static final int MOST_MEMBERS = 31;
-        private static final long LONGEST_NS = 10_000_000_000L;
-
-        boolean joins(final int from, final int to) {
-            return (from == one && to == other) || (from == other && to == one);
-        }
-
-        String text() {
-            return one + "-" + other + "/" + Quantity.timeText(delayNs);
-        }
-
-        static List<Pair> parse(final Quantity all) {
-            return Stream.of(all.value().split(";", -1))
-                    .map(item -> item.split("[-/]", -1))
-                    .map(parts -> parse(all, parts))
-                    .toList();
-        }
-
-        private static Pair parse(final Quantity all, final String[] parts) {
-            if (parts.length != 3 || parts[0].equals(parts[1])) {
-                throw all.refused("is no list of two members and their delay: write 0-1/1ms;0-2/5ms");
-            }
-            return new Pair(
-                    member(all, parts[0]),
-                    member(all, parts[1]),
-                    new Quantity(all.word(), parts[2]).timeNs(0, LONGEST_NS));
-        }
-
-        private static int member(final Quantity all, final String text) {
-            return (int) new Quantity(all.word(), text).whole(0, MOST_MEMBERS - 1);
-        }
-    }
-
-    /**
-     * Which of the first packets are lost by the loss model or the list of drops, for a link that must know beforehand.
-     *
-     * @param direction the way.
-     * @param packets how many packets.
-     * @return their indices from 0, rising.
-     * @throws TransportException if which packets are lost depends on when they come (bursts in time).
-     */
-    public int[] lostOfFirst(final Direction direction, final int packets) {
-        return LossProcess.lostOfFirst(direction(direction), direction.seed(seed), packets);
+    public int[] lostIndices(final LinkDirection direction, final int packets) {
+        return LossProcess.lostIndices(direction(direction), direction.seed(seed), packets);
     }
 
     @Override
@@ -202,89 +138,95 @@ public record Impairment(OneWay toServer, OneWay toClient, long seed, boolean is
         return text();
     }
 
-    /** Reads the text form into words for each way, which {@link OneWayParser} makes sense of. */
+    /** Splits the text form into parameters per direction, which {@link PathImpairmentParser} interprets. */
     private static final class ImpairmentParser {
         private ImpairmentParser() {}
 
         static Impairment parse(final String text) {
             if (text.indexOf(',') >= 0) {
-                throw refused(text, "has a comma: part words with ':' and the items of a list with ';'");
+                throw invalid(text, "has a comma: separate parameters with ':' and list items with ';'");
             }
-            final Map<String, Quantity> up = new HashMap<>();
-            final Map<String, Quantity> down = new HashMap<>();
-            Quantity seed = null;
-            List<Pair> pairs = List.of();
+            final Map<String, ImpairmentParameter> up = new HashMap<>();
+            final Map<String, ImpairmentParameter> down = new HashMap<>();
+            ImpairmentParameter seed = null;
+            List<NodePairDelay> pairs = List.of();
             boolean isNone = false;
             for (final String part : text.split(":", -1)) {
-                if (part.equals(ImpairmentText.NONE)) {
+                if (part.equals(ImpairmentFormatter.NONE)) {
                     isNone = true;
                     continue;
                 }
-                final Quantity quantity = quantity(text, part);
-                if (quantity.word().equals(ImpairmentText.SEED)) {
+                final ImpairmentParameter parameter = parseParameter(text, part);
+                if (parameter.name().equals(ImpairmentFormatter.SEED)) {
                     if (seed != null) {
-                        throw quantity.refused("stands beside " + seed + ": give it once");
+                        throw parameter.invalid("conflicts with " + seed + ": specify it once");
                     }
-                    seed = quantity;
-                } else if (quantity.word().equals(ImpairmentText.PAIRS)) {
-                    pairs = Pair.parse(quantity);
+                    seed = parameter;
+                } else if (parameter.name().equals(ImpairmentFormatter.PAIRS)) {
+                    pairs = NodePairDelay.parse(parameter);
                 } else {
-                    put(quantity, up, down);
+                    put(parameter, up, down);
                 }
             }
             if (isNone && !(up.isEmpty() && down.isEmpty() && pairs.isEmpty())) {
-                throw refused(text, "has none beside other words");
+                throw invalid(text, "combines none with other parameters");
             }
             return new Impairment(
-                    OneWayParser.parse(up),
-                    OneWayParser.parse(down),
+                    PathImpairmentParser.parse(up),
+                    PathImpairmentParser.parse(down),
                     seed == null ? Impairment.DEFAULT_SEED : seed(seed),
                     seed != null,
                     pairs);
         }
 
-        private static Quantity quantity(final String text, final String part) {
+        private static ImpairmentParameter parseParameter(final String text, final String part) {
             final int equals = part.indexOf('=');
             if (equals < 0) {
-                throw refused(text, "has '" + part + "', which is no word with a value such as loss=1%");
+                throw invalid(text, "has '" + part + "', which is not a name=value pair such as loss=1%");
             }
-            return new Quantity(part.substring(0, equals), part.substring(equals + 1));
+            return new ImpairmentParameter(part.substring(0, equals), part.substring(equals + 1));
         }
 
         private static void put(
-                final Quantity quantity, final Map<String, Quantity> up, final Map<String, Quantity> down) {
-            final String written = quantity.word();
-            final boolean isUp = written.startsWith(Direction.TO_SERVER.prefix());
-            final boolean isDown = written.startsWith(Direction.TO_CLIENT.prefix());
-            final String word = isUp || isDown ? written.substring(written.indexOf('.') + 1) : written;
-            if (!ImpairmentText.WORDS.contains(word)) {
-                throw quantity.refused("is an unknown word");
+                final ImpairmentParameter parameter,
+                final Map<String, ImpairmentParameter> up,
+                final Map<String, ImpairmentParameter> down) {
+            final String prefixedName = parameter.name();
+            final boolean isUp = prefixedName.startsWith(LinkDirection.TO_SERVER.prefix());
+            final boolean isDown = prefixedName.startsWith(LinkDirection.TO_CLIENT.prefix());
+            final String name = isUp || isDown ? prefixedName.substring(prefixedName.indexOf('.') + 1) : prefixedName;
+            if (!ImpairmentFormatter.PARAMETER_NAMES.contains(name)) {
+                throw parameter.invalid("is an unknown parameter");
             }
             if (!isDown) {
-                putOnce(up, word, quantity);
+                putOnce(up, name, parameter);
             }
             if (!isUp) {
-                putOnce(down, word, quantity);
+                putOnce(down, name, parameter);
             }
         }
 
-        private static void putOnce(final Map<String, Quantity> words, final String word, final Quantity quantity) {
-            final @Nullable Quantity before = words.put(word, quantity);
-            if (before != null) {
-                throw quantity.refused("stands beside " + before + ": give " + word + " once for each way");
+        private static void putOnce(
+                final Map<String, ImpairmentParameter> parameters,
+                final String name,
+                final ImpairmentParameter parameter) {
+            final @Nullable ImpairmentParameter previous = parameters.put(name, parameter);
+            if (previous != null) {
+                throw parameter.invalid("conflicts with " + previous + ": specify " + name + " once per direction");
             }
         }
 
-        private static long seed(final Quantity seed) {
+        private static long seed(final ImpairmentParameter seed) {
             try {
                 return Long.parseLong(seed.value());
             } catch (final NumberFormatException e) {
-                throw seed.refused("must be a whole number from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, e);
+                throw seed.invalid("must be an integer from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, e);
             }
         }
 
-        private static TransportException refused(final String text, final String fault) {
-            return TransportException.badRequest("impairment '" + text + "' " + fault + ImpairmentText.KNOWN_WORDS);
+        private static TransportException invalid(final String text, final String problem) {
+            return TransportException.badRequest(
+                    "impairment '" + text + "' " + problem + ImpairmentFormatter.KNOWN_PARAMETERS_HINT);
         }
     }
 }

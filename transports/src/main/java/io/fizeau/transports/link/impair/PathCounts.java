@@ -5,68 +5,56 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one direction did with its packets. Immutable. Always {@code seen = passed - duplicated + lost() + held}.
+ * The packet counters of one direction. Immutable. Invariant: {@code seen = passed - duplicated + lost() + held}.
  *
  * @param seen packets offered.
- * @param passed packets handed out, duplicates too.
- * @param lostByLoss lost by the loss model.
- * @param lostByList lost by the list of drops.
- * @param lostByBlackout lost in blackouts.
- * @param lostByQueue lost at the full queue before the rate limit.
- * @param lostByOverflow lost because there was no room: nobody scheduled these.
- * @param duplicated duplicates handed out.
- * @param corrupted packets of which a bit was turned over.
- * @param reordered packets that as many later ones overtook as was asked for.
- * @param cutShort packets that were to be overtaken, but too few followed before their hold ended.
- * @param delayed packets handed out that were due later than they came.
- * @param held packets that are still here.
- * @param intendedDelayNs the sum of the delays that packets handed out should have had, in ns.
- * @param lateNs the sum of the realised delays less the intended ones, in ns.
- * @param maxLateNs the greatest realised delay less the intended one, in ns.
+ * @param passed packets released, including duplicates.
+ * @param lostByLoss packets lost by the loss model.
+ * @param lostByDropList packets lost by the drop list.
+ * @param lostByBlackout packets lost in blackouts.
+ * @param lostByQueue packets tail-dropped by the queue of the rate limit.
+ * @param lostByOverflow packets lost outside the schedule for lack of capacity.
+ * @param duplicated duplicates released.
+ * @param corrupted packets with a flipped bit.
+ * @param reordered packets reordered by the full distance.
+ * @param reorderTimeouts packets whose hold expired before they were reordered by the full distance.
+ * @param delayed released packets with a positive intended delay.
+ * @param held packets still in the path.
+ * @param intendedDelayNs the sum of the intended delays of released packets.
+ * @param delayErrorNs the sum of actual minus intended delay.
+ * @param maxDelayErrorNs the max of actual minus intended delay.
  */
 public record PathCounts(
         long seen,
         long passed,
         long lostByLoss,
-        long lostByList,
+        long lostByDropList,
         long lostByBlackout,
         long lostByQueue,
         long lostByOverflow,
         long duplicated,
         long corrupted,
         long reordered,
-        long cutShort,
+        long reorderTimeouts,
         long delayed,
         long held,
         long intendedDelayNs,
-        long lateNs,
-        long maxLateNs) {
-    /** Nothing yet. */
+        long delayErrorNs,
+        long maxDelayErrorNs) {
+    /** All counters zero. */
     public static final PathCounts ZERO = new PathCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    /**
-     * All lost packets, for whatever cause.
-     *
-     * @return their number.
-     */
+    /** Returns the number of packets lost for any cause. */
     public long lost() {
-        return lostByLoss + lostByList + lostByBlackout + lostByQueue + lostByOverflow;
+        return lostByLoss + lostByDropList + lostByBlackout + lostByQueue + lostByOverflow;
     }
 
-    /**
-     * Packets handed out at least once; those whose delays are in the sums.
-     *
-     * @return their number.
-     */
+    /** Returns the number of packets released at least once, which the delay sums cover. */
     public long delivered() {
         return passed - duplicated;
     }
 
-    /**
-     * The counts by name, for a note or a table.
-     *
-     * @return a new map in the order of the components, whose names it has.
-     */
+    /** Returns a new map of the counters by component name, in declaration order. */
     public Map<String, Long> toMap() {
         final Map<String, Long> map = new LinkedHashMap<>();
         for (final RecordComponent count : PathCounts.class.getRecordComponents()) {

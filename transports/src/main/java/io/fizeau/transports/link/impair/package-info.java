@@ -1,4 +1,7 @@
-/** A bad link as a pure function of a seed and a packet's index: its text form, and the machine that applies it to one direction. */
+/**
+ * Deterministic network impairment, as a function of seed and packet index: the text form, and the state machine that
+ * applies it to one direction.
+ */
 @NullMarked
 package io.fizeau.transports.link.impair;
 

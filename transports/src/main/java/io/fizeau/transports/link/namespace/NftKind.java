@@ -10,12 +10,10 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkReport;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
-import io.fizeau.transports.link.impair.Direction;
 import io.fizeau.transports.link.impair.Impairment;
-import io.fizeau.transports.link.impair.OneWay;
+import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PathCounts;
-import io.fizeau.transports.link.namespace.NftRules.TrafficClasses;
-import io.fizeau.transports.link.namespace.NftRules.TrafficClasses.TokenBucket;
+import io.fizeau.transports.link.impair.PathImpairment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +25,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Loss on the loopback of a namespace, done by the kernel's packet filter: exact by index and counted exactly, at the cost of a
- * loopback. A rate by a token bucket. No delay. The schedule repeats after some hundred thousand packets. Immutable and thread-safe.
+ * The {@code nft} link: packet loss by nftables on the loopback device of a namespace, with no overhead beyond
+ * loopback. Loss is deterministic by packet index and counted exactly. Supports rate limiting (token bucket) but not
+ * delay. The loss schedule repeats after a few hundred thousand packets. Immutable and thread-safe.
  */
 public final class NftKind implements LinkKind {
-    private static final Impairment TRIAL = Impairment.parse("drops=3;17");
+    private static final Impairment PROBE_IMPAIRMENT = Impairment.parse("drops=3;17");
 
     @Override
     public String name() {
@@ -40,22 +39,22 @@ public final class NftKind implements LinkKind {
 
     @Override
     public String description() {
-        return "loss (exact by index) and rate in the real kernel, no delay";
+        return "in-kernel loss (deterministic by packet index) and rate limit; no delay";
     }
 
     @Override
     public Availability availability() {
-        if (Command.find("nft").isEmpty()) {
-            return Availability.no("nft is not installed: apt-get install nftables");
+        if (SystemCommand.find("nft").isEmpty()) {
+            return Availability.unavailable("nft is not installed: apt-get install nftables");
         }
-        final Availability namespaces = Namespace.availability();
+        final Availability namespaces = NetworkNamespace.availability();
         if (!namespaces.isAvailable()) {
             return namespaces;
         }
-        return Namespace.probe(List.of("nft", "-f", "-"), String.join("", NftRules.scripts(TRIAL)))
-                .map(complaint -> Availability.no("nft does not work here (" + complaint
+        return NetworkNamespace.probe(List.of("nft", "-f", "-"), String.join("", NftRules.scripts(PROBE_IMPAIRMENT)))
+                .map(error -> Availability.unavailable("nft does not work here (" + error
                         + "): it needs a kernel with nf_tables and its numgen and counters"))
-                .orElse(Availability.yes());
+                .orElse(Availability.available());
     }
 
     @Override
@@ -64,24 +63,23 @@ public final class NftKind implements LinkKind {
     }
 
     @Override
-    public Optional<String> refusal(final Impairment impairment, final String transport) {
-        return Links.refusal(name(), transport).or(() -> refusal(impairment));
+    public Optional<String> unsupportedReason(final Impairment impairment, final String transport) {
+        return Links.unsupportedReason(name(), transport).or(() -> refusal(impairment));
     }
 
     static Optional<String> refusal(final Impairment impairment) {
-        for (final Direction direction : Direction.values()) {
-            final OneWay way = impairment.direction(direction);
-            final boolean isMore = way.delayNs() + way.jitterNs() > 0
-                    || way.reorderPpm() + way.duplicatePpm() + way.corruptPpm() > 0
-                    || !way.blackouts().isEmpty();
-            if (isMore) {
+        for (final LinkDirection direction : LinkDirection.values()) {
+            final PathImpairment pathImpairment = impairment.direction(direction);
+            final boolean isUnsupported = pathImpairment.delayNs() + pathImpairment.jitterNs() > 0
+                    || pathImpairment.reorderPpm() + pathImpairment.duplicatePpm() + pathImpairment.corruptPpm() > 0
+                    || !pathImpairment.blackouts().isEmpty();
+            if (isUnsupported) {
                 return Optional.of(
-                        "link=nft can do loss, drops and rate only, not " + impairment.text() + ": take link=tun");
+                        "link=nft supports only loss, drops and rate, not " + impairment.text() + ": use link=tun");
             }
-            if (!way.loss().isByIndex()) {
-                return Optional.of(
-                        "link=nft cannot do bursts in time, only by packet: give burst as a number of packets,"
-                                + " or take link=tun");
+            if (!pathImpairment.loss().isIndexBased()) {
+                return Optional.of("link=nft does not support time-based loss bursts: specify burst as a packet count,"
+                        + " or use link=tun");
             }
         }
         return Optional.empty();
@@ -89,13 +87,13 @@ public final class NftKind implements LinkKind {
 
     @Override
     public Link open() {
-        Namespace.requireInside("link=" + name());
+        NetworkNamespace.requireInside("link=" + name());
         return NftLink.open();
     }
 
-    /** Rules on the loopback of this process's namespace. Thread-safe. */
+    /** A link made of nftables rules on the loopback device of this process's namespace. Thread-safe. */
     private static final class NftLink implements Link {
-        private static final List<String> LOAD = List.of("nft", "-f", "-");
+        private static final List<String> LOAD_COMMAND = List.of("nft", "-f", "-");
 
         private final TcpRoutes routes;
         private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -103,23 +101,23 @@ public final class NftKind implements LinkKind {
             thread.setDaemon(true);
             return thread;
         });
-        /** What is applied, guarded by this. */
+        /** The current impairment. Guarded by this. */
         private Impairment impairment = Impairment.NONE;
-        /** At the last apply, guarded by this. */
+        /** Counter value at the last apply. Guarded by this. */
         private long backlogDrops;
-        /** At the last apply, guarded by this. */
+        /** Counter value at the last apply. Guarded by this. */
         private long overruns;
-        /** The end of the last blackout, guarded by this. */
-        private Future<?> end = CompletableFuture.completedFuture(null);
+        /** The task that ends the latest blackout. Guarded by this. */
+        private Future<?> blackoutEnd = CompletableFuture.completedFuture(null);
         /** Written by the timer. */
-        private volatile String trouble = "";
+        private volatile String error = "";
 
         private NftLink(final TcpRoutes routes) {
             this.routes = routes;
         }
 
         static NftLink open() {
-            final NftLink link = new NftLink(Loopback.prepare());
+            final NftLink link = new NftLink(Loopback.configure());
             link.apply(Impairment.NONE);
             return link;
         }
@@ -129,92 +127,110 @@ public final class NftKind implements LinkKind {
             NftKind.refusal(next).ifPresent(reason -> {
                 throw TransportException.badRequest(reason);
             });
-            Loopback.setSegments(!next.withoutLoss().equals(next));
+            Loopback.configureGso(!next.withoutLoss().equals(next));
             TrafficClasses.clear();
             if (next.toServer().rateBitsPerSecond() + next.toClient().rateBitsPerSecond() > 0) {
-                TrafficClasses.makeRoot();
-                for (final Direction direction : Direction.values()) {
-                    final OneWay way = next.direction(direction);
-                    if (way.rateBitsPerSecond() > 0) {
-                        TrafficClasses.add(direction, TokenBucket.words(way.rateBitsPerSecond(), way.queueBytes()));
+                TrafficClasses.addRoot();
+                for (final LinkDirection direction : LinkDirection.values()) {
+                    final PathImpairment pathImpairment = next.direction(direction);
+                    if (pathImpairment.rateBitsPerSecond() > 0) {
+                        TrafficClasses.add(
+                                direction,
+                                TbfQdisc.qdiscArguments(
+                                        pathImpairment.rateBitsPerSecond(), pathImpairment.queueBytes()));
                     }
                 }
             }
-            NftRules.scripts(next).forEach(script -> Command.must(LOAD, script));
+            NftRules.scripts(next).forEach(script -> SystemCommand.runChecked(LOAD_COMMAND, script));
             impairment = next;
-            backlogDrops = NetworkFiles.backlogDrops();
-            overruns = NetworkFiles.snmp("Udp", "RcvbufErrors");
+            backlogDrops = ProcNet.backlogDrops();
+            overruns = ProcNet.snmp("Udp", "RcvbufErrors");
         }
 
         @Override
-        public synchronized void tcp(final TcpRoute route) {
+        public synchronized void configureTcp(final TcpRoute route) {
             routes.pin(route);
         }
 
         @Override
         public synchronized LinkReport report() {
-            final String json = Command.must("nft -j list counters");
+            final String json = SystemCommand.runChecked("nft -j list counters");
             return new LinkReport(
                     "nft",
                     impairment.text(),
-                    counts(json, Direction.TO_SERVER),
-                    counts(json, Direction.TO_CLIENT),
-                    NetworkFiles.backlogDrops() - backlogDrops,
+                    counts(json, LinkDirection.TO_SERVER),
+                    counts(json, LinkDirection.TO_CLIENT),
+                    ProcNet.backlogDrops() - backlogDrops,
                     routes.text(),
-                    trouble,
+                    error,
                     Map.of(
                             "schedulePackets",
-                            NftRules.period(impairment.toServer()) + " there, " + NftRules.period(impairment.toClient())
-                                    + " back, then it begins again",
+                            NftRules.periodPackets(impairment.toServer()) + " to server, "
+                                    + NftRules.periodPackets(impairment.toClient()) + " to client, then repeats",
                             "receiverOverruns",
-                            Long.toString(NetworkFiles.snmp("Udp", "RcvbufErrors") - overruns)));
+                            Long.toString(ProcNet.snmp("Udp", "RcvbufErrors") - overruns)));
         }
 
-        private PathCounts counts(final String json, final Direction direction) {
+        private PathCounts counts(final String json, final LinkDirection direction) {
             final long arrived = NftRules.counter(json, "seen", direction);
             final long lost = NftRules.counter(json, "lost", direction);
-            final long dark = NftRules.counter(json, "dark", direction);
-            final long queue =
+            final long blackoutDrops = NftRules.counter(json, "dark", direction);
+            final long queueDrops =
                     impairment.direction(direction).rateBitsPerSecond() == 0 ? 0 : TrafficClasses.drops(direction);
             return new PathCounts(
-                    arrived + queue, arrived - lost - dark, lost, 0, dark, queue, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+                    arrived + queueDrops,
+                    arrived - lost - blackoutDrops,
+                    lost,
+                    0,
+                    blackoutDrops,
+                    queueDrops,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0);
         }
 
-        /** {@inheritDoc} Begin and end each take nft some milliseconds; the end comes no earlier than told. */
+        /** {@inheritDoc} Starting and ending each take nft a few milliseconds. The blackout never ends early. */
         @Override
         public synchronized Blackout blackout(final Duration duration) {
-            final long lengthNs = Blackout.checkedNs(duration);
-            Command.must(LOAD, NftRules.darken());
-            final long beganNs = System.nanoTime();
-            // One that overlaps another ends both.
-            end.cancel(false);
-            end = timer.schedule(this::lighten, lengthNs, TimeUnit.NANOSECONDS);
-            return new Blackout(beganNs, beganNs + lengthNs);
+            final long durationNs = Blackout.validateDurationNs(duration);
+            SystemCommand.runChecked(LOAD_COMMAND, NftRules.startBlackoutScript());
+            final long startNs = System.nanoTime();
+            // Overlapping blackouts end together with the latest one.
+            blackoutEnd.cancel(false);
+            blackoutEnd = timer.schedule(this::endBlackout, durationNs, TimeUnit.NANOSECONDS);
+            return new Blackout(startNs, startNs + durationNs);
         }
 
-        private void lighten() {
+        private void endBlackout() {
             try {
-                Command.must(LOAD, NftRules.lighten());
+                SystemCommand.runChecked(LOAD_COMMAND, NftRules.endBlackoutScript());
             } catch (final RuntimeException e) {
-                trouble = "a blackout does not end: " + e.getMessage();
+                error = "failed to end a blackout: " + e.getMessage();
             }
         }
 
         @Override
-        public String serverBind() {
+        public String serverBindAddress() {
             return new HostPort(Loopback.SERVER, 0).text();
         }
 
         @Override
-        public Address reach(final Address listening) {
-            return Loopback.checked("nft", Loopback.SERVER, listening);
+        public Address routeTo(final Address serverAddress) {
+            return Loopback.checkServerAddress("nft", Loopback.SERVER, serverAddress);
         }
 
         @Override
         public synchronized void close() {
             timer.shutdownNow();
             TrafficClasses.clear();
-            Command.run(LOAD, "table ip fizeau\ndelete table ip fizeau\n");
+            SystemCommand.run(LOAD_COMMAND, "table ip fizeau\ndelete table ip fizeau\n");
         }
     }
 }

@@ -1,79 +1,74 @@
 package io.fizeau.transports.link.namespace;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.transports.link.TcpRoute;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The routes of a link in both directions, on which TCP's behaviour is pinned. Not thread-safe. */
+/** The routes of a link in both directions, used to pin per-route TCP settings. Not thread-safe. */
 final class TcpRoutes {
     private static final Pattern METRICS = Pattern.compile("\"metrics\":\\[\\{([^}]*)}");
     private static final Pattern CONGESTION = Pattern.compile("\"congestion\":\"([^\"]*)\"");
     private static final Pattern RTO_MIN = Pattern.compile("\"rto_min\":(\\d+)");
     private static final Pattern QUICK_ACK = Pattern.compile("\"quickack\":1");
-    private static final String AVAILABLE = "net.ipv4.tcp_available_congestion_control";
+    private static final String AVAILABLE_CONGESTION_CONTROL_SYSCTL = "net.ipv4.tcp_available_congestion_control";
 
     private final List<String> routes;
 
     /**
      * Creates the routes.
      *
-     * @param routes for each the words that ip-route(8) needs to replace it, the destination first, or second after a type.
+     * @param routes the ip-route(8) arguments of each route, starting with the optional type and the destination.
      */
     TcpRoutes(final List<String> routes) {
         this.routes = List.copyOf(routes);
-        NetworkFiles.set("ipv4/tcp_no_metrics_save", "1");
+        ProcNet.setSysctl("ipv4/tcp_no_metrics_save", "1");
         replace(TcpRoute.SYSTEM);
     }
 
     /**
-     * Pins.
+     * Applies the TCP settings to all routes.
      *
-     * @param wanted what TCP is to do.
-     * @throws TransportException if the kernel does not take it, or reads back as something else.
+     * @throws TransportException if the kernel rejects them or reports different values afterwards.
      */
-    void pin(final TcpRoute wanted) {
+    void pin(final TcpRoute requested) {
         try {
-            replace(wanted);
+            replace(requested);
         } catch (final TransportException e) {
             throw new TransportException(
                     e.nextStep(),
-                    "tcp=" + wanted.text() + " cannot be pinned: " + e.getMessage() + " (congestion controls here: "
-                            + available() + ")",
+                    "tcp=" + requested.text() + " cannot be pinned: " + e.getMessage()
+                            + " (available congestion controls: " + availableCongestionControls() + ")",
                     e);
         }
-        // What an earlier connection learnt of the peer would be the start of the next.
-        Command.run("ip tcp_metrics flush all");
-        for (final TcpRoute held : read()) {
-            if (!held.equals(wanted)) {
+        // Cached metrics of earlier connections would seed the next one.
+        SystemCommand.run("ip tcp_metrics flush all");
+        for (final TcpRoute actual : read()) {
+            if (!actual.equals(requested)) {
                 throw new TransportException(
                         NextStep.FAIL_RUN,
-                        "tcp=" + wanted.text() + " was asked for, and the kernel holds " + held.text());
+                        "tcp=" + requested.text() + " was requested, but the kernel reports " + actual.text());
             }
         }
     }
 
-    /**
-     * What holds, read back from the kernel.
-     *
-     * @return a text for a note.
-     */
+    /** Describes the effective settings as read back from the kernel. */
     String text() {
         return read().stream().map(TcpRoute::text).distinct().collect(Collectors.joining(" / "));
     }
 
-    /** What the kernel says of each route. */
+    /** Reads the settings of each route from the kernel. */
     List<TcpRoute> read() {
         return routes.stream().map(TcpRoutes::read).toList();
     }
 
     private static TcpRoute read(final String route) {
-        final String[] words = route.split(" ", -1);
-        final String destination = words[0].equals("local") ? "table local " + words[1] : words[0];
-        return parse(Command.must("ip -j route show " + destination));
+        final String[] tokens = route.split(" ", -1);
+        final String destination = tokens[0].equals("local") ? "table local " + tokens[1] : tokens[0];
+        return parse(SystemCommand.runChecked("ip -j route show " + destination));
     }
 
     static TcpRoute parse(final String json) {
@@ -81,23 +76,23 @@ final class TcpRoutes {
         if (!metrics.find()) {
             return TcpRoute.SYSTEM;
         }
-        final String found = metrics.group(1);
-        final Matcher congestion = CONGESTION.matcher(found);
-        final Matcher rtoMin = RTO_MIN.matcher(found);
+        final String metricsJson = metrics.group(1);
+        final Matcher congestion = CONGESTION.matcher(metricsJson);
+        final Matcher rtoMin = RTO_MIN.matcher(metricsJson);
         return new TcpRoute(
                 congestion.find() ? congestion.group(1) : "",
                 rtoMin.find() ? Long.parseLong(rtoMin.group(1)) : 0,
-                QUICK_ACK.matcher(found).find());
+                QUICK_ACK.matcher(metricsJson).find());
     }
 
-    private void replace(final TcpRoute wanted) {
+    private void replace(final TcpRoute requested) {
         for (final String route : routes) {
-            Command.must(("ip route replace " + route + ' ' + wanted.words()).strip());
+            SystemCommand.runChecked(("ip route replace " + route + ' ' + requested.ipRouteArguments()).strip());
         }
     }
 
-    private static String available() {
-        final Command.Result result = Command.run("sysctl -n " + AVAILABLE);
-        return result.isOk() ? result.output().strip().replace(" ", ", ") : "not known";
+    private static String availableCongestionControls() {
+        final SystemCommandResult result = SystemCommand.run("sysctl -n " + AVAILABLE_CONGESTION_CONTROL_SYSCTL);
+        return result.isSuccess() ? result.output().strip().replace(" ", ", ") : "unknown";
     }
 }

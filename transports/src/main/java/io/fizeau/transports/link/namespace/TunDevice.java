@@ -3,8 +3,8 @@ package io.fizeau.transports.link.namespace;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +12,12 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A TUN device: IP packets that the kernel routes to it are read here, and what is written comes in as if it had arrived. It goes when
- * it is closed, or the process ends. Used by one thread; reading, writing and waiting allocate nothing.
+ * A TUN device. Reads return the IP packets that the kernel routes to it, and writes inject packets as if received. The
+ * device is removed on close or process exit. Not thread-safe; read, write and await do not allocate.
  */
 final class TunDevice {
-    /** What a read returns when no packet waits. */
-    static final int NOTHING = 0;
+    /** Returned by {@link #read} if no packet is available. */
+    static final int NO_PACKET = 0;
 
     static final String PATH = "/dev/net/tun";
 
@@ -27,107 +27,104 @@ final class TunDevice {
     private static final long TUNSETIFF = 0x400454caL;
     private static final short IFF_TUN = 0x0001;
     private static final short IFF_NO_PI = 0x1000;
-    private static final int REQUEST_BYTES = 40;
-    private static final int NAME_BYTES = 16;
+    private static final int IFREQ_BYTES = 40;
+    private static final int IFNAMSIZ = 16;
     private static final int EINTR = 4;
     private static final int EAGAIN = 11;
     private static final int PR_SET_TIMERSLACK = 29;
     private static final short POLLIN = 1;
     private static final long NS_PER_SECOND = 1_000_000_000L;
 
-    private final int descriptor;
+    private final int fd;
     /** A pollfd at 0 and a timespec at 8; allocated directly, because the address is passed to the kernel. */
-    private final UnsafeBuffer waiting = new UnsafeBuffer(ByteBuffer.allocateDirect(24));
+    private final UnsafeBuffer pollArguments = new UnsafeBuffer(ByteBuffer.allocateDirect(24));
 
     private boolean isClosed;
 
-    private TunDevice(final int descriptor) {
-        this.descriptor = descriptor;
-        waiting.putInt(0, descriptor);
-        waiting.putShort(4, POLLIN);
+    private TunDevice(final int fd) {
+        this.fd = fd;
+        pollArguments.putInt(0, fd);
+        pollArguments.putShort(4, POLLIN);
     }
 
-    /**
-     * Makes a device.
-     *
-     * @param name its name.
-     * @return the device, not up yet.
-     */
+    /** Creates a device, initially down. */
     static TunDevice open(final String name) {
-        final int descriptor;
+        final int fd;
         try {
-            descriptor = TunCalls.open(PATH, O_RDWR | O_NONBLOCK | O_CLOEXEC);
+            fd = TunCalls.open(PATH, O_RDWR | O_NONBLOCK | O_CLOEXEC);
         } catch (final LastErrorException e) {
-            throw failed(PATH + " cannot be opened (error " + e.getErrorCode() + ")", e);
+            throw failure(PATH + " cannot be opened (error " + e.getErrorCode() + ")", e);
         } catch (final LinkageError e) {
-            throw failed("native calls do not work here: " + e.getMessage(), e);
+            throw failure("native calls are unavailable: " + e.getMessage(), e);
         }
         try {
-            final byte[] request = new byte[REQUEST_BYTES];
+            final byte[] request = new byte[IFREQ_BYTES];
             final byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
-            System.arraycopy(bytes, 0, request, 0, Math.min(bytes.length, NAME_BYTES - 1));
-            ByteBuffer.wrap(request).order(ByteOrder.nativeOrder()).putShort(NAME_BYTES, (short) (IFF_TUN | IFF_NO_PI));
-            TunCalls.ioctl(descriptor, new NativeLong(TUNSETIFF), request);
+            System.arraycopy(bytes, 0, request, 0, Math.min(bytes.length, IFNAMSIZ - 1));
+            ByteBuffer.wrap(request).order(ByteOrder.nativeOrder()).putShort(IFNAMSIZ, (short) (IFF_TUN | IFF_NO_PI));
+            TunCalls.ioctl(fd, new NativeLong(TUNSETIFF), request);
             assert Arrays.equals(bytes, Arrays.copyOf(request, bytes.length));
-            return new TunDevice(descriptor);
+            return new TunDevice(fd);
         } catch (final LastErrorException e) {
-            TunCalls.close(descriptor);
-            throw failed("a TUN device " + name + " cannot be made (error " + e.getErrorCode() + ")", e);
+            TunCalls.close(fd);
+            throw failure("cannot create TUN device " + name + " (error " + e.getErrorCode() + ")", e);
         }
     }
 
-    /** Lets waits of the calling thread end within a microsecond of their time rather than within 50. */
-    static void makeTimersExact() {
-        final int done = TunCalls.prctl(PR_SET_TIMERSLACK, 1, 0, 0, 0);
-        assert done == 0;
+    /** Reduces the calling thread's timer slack from the default of 50 us to the minimum. */
+    static void minimizeTimerSlack() {
+        final int result = TunCalls.prctl(PR_SET_TIMERSLACK, 1, 0, 0, 0);
+        assert result == 0;
     }
 
-    /** Reads a packet to an address outside the heap; its length, or {@link #NOTHING}. */
+    /** Reads a packet to an off-heap address and returns its length, or {@link #NO_PACKET}. */
     int read(final long address, final int capacity) {
-        final long count = TunCalls.read(descriptor, address, capacity);
+        final long count = TunCalls.read(fd, address, capacity);
         if (count < 0) {
-            requireAgain("read");
-            return NOTHING;
+            checkRetryable("read");
+            return NO_PACKET;
         }
         return (int) count;
     }
 
-    /** Hands a packet to the kernel; false if it had no room for it. */
+    /** Writes a packet. Returns false if the kernel did not accept it. */
     boolean write(final long address, final int length) {
-        return TunCalls.write(descriptor, address, length) == length;
+        return TunCalls.write(fd, address, length) == length;
     }
 
-    /** Waits until a packet can be read or the time is over. */
+    /** Waits until a packet is readable or the timeout expires. */
     void await(final long timeoutNs) {
-        waiting.putLong(8, timeoutNs / NS_PER_SECOND);
-        waiting.putLong(16, timeoutNs % NS_PER_SECOND);
-        waiting.putShort(6, (short) 0);
-        if (TunCalls.ppoll(waiting.addressOffset(), 1, waiting.addressOffset() + 8, 0) < 0) {
-            requireAgain("wait for");
+        pollArguments.putLong(8, timeoutNs / NS_PER_SECOND);
+        pollArguments.putLong(16, timeoutNs % NS_PER_SECOND);
+        pollArguments.putShort(6, (short) 0);
+        if (TunCalls.ppoll(pollArguments.addressOffset(), 1, pollArguments.addressOffset() + 8, 0) < 0) {
+            checkRetryable("wait for");
         }
     }
 
     void close() {
         if (!isClosed) {
             isClosed = true;
-            TunCalls.close(descriptor);
+            TunCalls.close(fd);
         }
     }
 
-    private static void requireAgain(final String what) {
+    private static void checkRetryable(final String operation) {
         final int error = Native.getLastError();
         if (error != EAGAIN && error != EINTR) {
-            throw new TransportException(NextStep.FAIL_RUN, "cannot " + what + " the TUN device (error " + error + ")");
+            throw new TransportException(
+                    NextStep.FAIL_RUN, "cannot " + operation + " the TUN device (error " + error + ")");
         }
     }
 
-    private static TransportException failed(final String message, final Throwable cause) {
+    private static TransportException failure(final String message, final Throwable cause) {
         return new TransportException(NextStep.FAIL_RUN, message, cause);
     }
 
     /**
-     * The native calls that a TUN device needs. Pointers and sizes are passed as 64-bit numbers. Those without a throws clause are for
-     * the hot path: they return -1 and leave the error to {@link Native#getLastError()}. Loading the class fails where there are none.
+     * JNA bindings for the TUN device. Pointers and sizes are passed as 64-bit values. Methods without a throws clause
+     * are for the hot path: they return -1 and leave errno in {@link Native#getLastError()}. Class initialization fails
+     * if native calls are unavailable.
      */
     private static final class TunCalls {
         static {
@@ -138,16 +135,16 @@ final class TunDevice {
 
         static native int open(String path, int flags) throws LastErrorException;
 
-        static native int ioctl(int descriptor, NativeLong request, byte[] argument) throws LastErrorException;
+        static native int ioctl(int fd, NativeLong request, byte[] argument) throws LastErrorException;
 
-        static native long read(int descriptor, long address, long length);
+        static native long read(int fd, long address, long length);
 
-        static native long write(int descriptor, long address, long length);
+        static native long write(int fd, long address, long length);
 
         static native int ppoll(long descriptors, long count, long timeout, long mask);
 
-        static native int close(int descriptor);
+        static native int close(int fd);
 
-        static native int prctl(int option, long argument, long none2, long none3, long none4);
+        static native int prctl(int option, long argument, long unused2, long unused3, long unused4);
     }
 }

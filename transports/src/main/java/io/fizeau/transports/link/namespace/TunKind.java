@@ -8,14 +8,13 @@ import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkReport;
+import io.fizeau.transports.link.LinkWarmUp;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
-import io.fizeau.transports.link.WarmUp;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.PathCounts;
-import io.fizeau.transports.link.namespace.TunCarrier.Reflection;
-import io.fizeau.transports.link.relay.Paths;
+import io.fizeau.transports.link.relay.LinkPaths;
 import io.fizeau.transports.link.relay.RelayThread;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +26,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Everything an impairment can ask for, the same for TCP, UDP and Aeron: packets leave the kernel through a TUN device, pass a relay in
- * this process, and come back. Loss and duplication are exact by index; what arrives first depends on timing. Immutable and
- * thread-safe.
+ * The {@code tun} link, which supports all impairments for TCP, UDP and Aeron. Packets leave the kernel through a TUN
+ * device, pass through a relay in this process and are injected back. Loss and duplication are deterministic by packet
+ * index; arrival order depends on timing. Immutable and thread-safe.
  */
 public final class TunKind implements LinkKind {
     private static final Path DEVICE = Path.of(TunDevice.PATH);
@@ -41,27 +40,28 @@ public final class TunKind implements LinkKind {
 
     @Override
     public String description() {
-        return "everything, for TCP, UDP and Aeron alike; loss exact by index";
+        return "all impairments, for TCP, UDP and Aeron; loss is deterministic by packet index";
     }
 
     @Override
     public Availability availability() {
         if (!Files.exists(DEVICE)) {
-            return Availability.no("no " + DEVICE + ": modprobe tun (docker: --device=/dev/net/tun)");
+            return Availability.unavailable("no " + DEVICE + ": modprobe tun (docker: --device=/dev/net/tun)");
         }
         if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
-            return Availability.no(DEVICE + " may not be opened by this user: run as root, or chmod 666 " + DEVICE);
+            return Availability.unavailable(
+                    DEVICE + " is not accessible to this user: run as root, or chmod 666 " + DEVICE);
         }
         if (Native.POINTER_SIZE != Long.BYTES) {
-            return Availability.no("it needs a 64-bit JVM");
+            return Availability.unavailable("a 64-bit JVM is required");
         }
-        final Availability namespaces = Namespace.availability();
+        final Availability namespaces = NetworkNamespace.availability();
         if (!namespaces.isAvailable()) {
             return namespaces;
         }
-        return Namespace.probe(List.of("ip", "tuntap", "add", "dev", TunLink.DEVICE, "mode", "tun"), "")
-                .map(complaint -> Availability.no("no TUN device can be made (" + complaint + "): run as root"))
-                .orElse(Availability.yes());
+        return NetworkNamespace.probe(List.of("ip", "tuntap", "add", "dev", TunLink.DEVICE, "mode", "tun"), "")
+                .map(error -> Availability.unavailable("cannot create a TUN device (" + error + "): run as root"))
+                .orElse(Availability.available());
     }
 
     @Override
@@ -70,42 +70,47 @@ public final class TunKind implements LinkKind {
     }
 
     @Override
-    public boolean isCarriedByProcess() {
+    public boolean hasUserSpaceRelay() {
         return true;
     }
 
     @Override
-    public Optional<String> refusal(final Impairment impairment, final String transport) {
-        return Links.refusal(name(), transport);
+    public Optional<String> unsupportedReason(final Impairment impairment, final String transport) {
+        return Links.unsupportedReason(name(), transport);
     }
 
     @Override
     public Link open() {
-        Namespace.requireInside("link=" + name());
+        NetworkNamespace.requireInside("link=" + name());
         return TunLink.open();
     }
 
-    /** One device, one relay, two addresses and an alias of each. Thread-safe. */
+    /**
+     * A link with one TUN device, one relay thread, and an address and alias each for client and server. Thread-safe.
+     */
     private static final class TunLink implements Link {
         static final String DEVICE = "fizeau0";
 
-        /** IP and UDP header; of TCP the first 8 bytes, and its checksum covers the rest: what is turned over is noticed. */
+        /**
+         * The IP and UDP headers are never corrupted. For TCP this covers the first 8 header bytes, and the checksum
+         * detects the rest.
+         */
         private static final int PROTECTED_BYTES = 28;
-        /** Of an Ethernet frame, so that a rate means the same as that of a token bucket on a device. */
+        /** Ethernet header length, so that a rate means the same as for a tbf qdisc. */
         private static final int FRAMING_BYTES = 14;
 
         private static final String QUEUE_PACKETS = "10000";
 
-        private final TunCarrier carrier;
+        private final TunForwarder forwarder;
         private final RelayThread relay;
         private final TcpRoutes routes;
-        /** Counts at the last apply, guarded by this. */
-        private Baseline baseline = new Baseline(0, 0, 0, 0, 0);
-        /** With addresses, guarded by this. */
-        private int members;
+        /** Counters at the last apply. Guarded by this. */
+        private TunCounters baseline = new TunCounters(0, 0, 0, 0, 0);
+        /** Number of cluster nodes that have addresses assigned. Guarded by this. */
+        private int nodeCount;
 
-        private TunLink(final TunCarrier carrier, final RelayThread relay, final TcpRoutes routes) {
-            this.carrier = carrier;
+        private TunLink(final TunForwarder forwarder, final RelayThread relay, final TcpRoutes routes) {
+            this.forwarder = forwarder;
             this.relay = relay;
             this.routes = routes;
         }
@@ -114,9 +119,9 @@ public final class TunKind implements LinkKind {
             final TunDevice device = TunDevice.open(DEVICE);
             try {
                 final TcpRoutes routes = setUp();
-                final TunCarrier carrier = new TunCarrier(device);
-                return WarmUp.run(
-                        new TunLink(carrier, new RelayThread("fizeau-tun", carrier, paths(Impairment.NONE)), routes));
+                final TunForwarder forwarder = new TunForwarder(device);
+                return LinkWarmUp.run(new TunLink(
+                        forwarder, new RelayThread("fizeau-tun", forwarder, paths(Impairment.NONE)), routes));
             } catch (final RuntimeException | Error e) {
                 device.close();
                 throw e;
@@ -124,55 +129,56 @@ public final class TunKind implements LinkKind {
         }
 
         private static TcpRoutes setUp() {
-            // Else the kernel sends packets of its own to see who is there.
-            NetworkFiles.set("ipv6/conf/" + DEVICE + "/disable_ipv6", "1");
-            Command.must("ip link set " + DEVICE + " mtu 1500 txqueuelen " + QUEUE_PACKETS + " up");
-            Command.must("ip address add " + Reflection.CLIENT + "/32 dev " + DEVICE);
-            Command.must("ip address add " + Reflection.SERVER + "/32 dev " + DEVICE);
-            // A queue of its own in front of the device's would only hide what waits; without it no packet waits twice.
-            Command.run("tc qdisc replace dev " + DEVICE + " root noqueue");
+            // Otherwise the kernel sends IPv6 discovery packets.
+            ProcNet.setSysctl("ipv6/conf/" + DEVICE + "/disable_ipv6", "1");
+            SystemCommand.runChecked("ip link set " + DEVICE + " mtu 1500 txqueuelen " + QUEUE_PACKETS + " up");
+            SystemCommand.runChecked("ip address add " + AddressReflector.CLIENT + "/32 dev " + DEVICE);
+            SystemCommand.runChecked("ip address add " + AddressReflector.SERVER + "/32 dev " + DEVICE);
+            // A qdisc in front of the device queue would queue packets twice and hide the backlog.
+            SystemCommand.run("tc qdisc replace dev " + DEVICE + " root noqueue");
             return new TcpRoutes(List.of(
-                    Reflection.SERVER_ALIAS + " dev " + DEVICE + " src " + Reflection.CLIENT,
-                    Reflection.CLIENT_ALIAS + " dev " + DEVICE + " src " + Reflection.SERVER));
+                    AddressReflector.SERVER_ALIAS + " dev " + DEVICE + " src " + AddressReflector.CLIENT,
+                    AddressReflector.CLIENT_ALIAS + " dev " + DEVICE + " src " + AddressReflector.SERVER));
         }
 
         @Override
         public synchronized void apply(final Impairment impairment) {
-            final Paths paths = paths(impairment);
-            baseline = relay.ask(() -> {
-                relay.replace(paths);
-                return count();
+            final LinkPaths paths = paths(impairment);
+            baseline = relay.call(() -> {
+                relay.setPaths(paths);
+                return readCounters();
             });
         }
 
         @Override
-        public synchronized void tcp(final TcpRoute route) {
+        public synchronized void configureTcp(final TcpRoute route) {
             routes.pin(route);
         }
 
         @Override
         public synchronized LinkReport report() {
-            final String trouble = relay.trouble();
-            final Baseline before = baseline;
-            return relay.ask(() -> {
-                final Baseline now = count();
-                final long vanished = now.sent - before.sent - (now.read - before.read) + now.refused - before.refused;
-                final Paths paths = relay.paths();
-                final List<PathCounts> between =
+            final String error = relay.errorMessage();
+            final TunCounters before = baseline;
+            return relay.call(() -> {
+                final TunCounters now = readCounters();
+                final long unaccountedDrops =
+                        now.sent - before.sent - (now.read - before.read) + now.writeFailures - before.writeFailures;
+                final LinkPaths paths = relay.paths();
+                final List<PathCounts> interNodeCounts =
                         paths.between().stream().map(ImpairedPath::counts).toList();
                 return new LinkReport(
                         "tun",
                         paths.impairment().text(),
                         paths.toServer().counts(),
                         paths.toClient().counts(),
-                        vanished + sum(between, PathCounts::lostByOverflow),
+                        unaccountedDrops + sum(interNodeCounts, PathCounts::lostByOverflow),
                         routes.text(),
-                        trouble,
+                        error,
                         Map.of(
-                                "betweenMembers.seen",
-                                Long.toString(sum(between, PathCounts::seen)),
-                                "betweenMembers.lost",
-                                Long.toString(sum(between, PathCounts::lost)),
+                                "betweenNodes.seen",
+                                Long.toString(sum(interNodeCounts, PathCounts::seen)),
+                                "betweenNodes.lost",
+                                Long.toString(sum(interNodeCounts, PathCounts::lost)),
                                 "otherPackets",
                                 Long.toString(now.foreign - before.foreign),
                                 "receiverOverruns",
@@ -186,77 +192,77 @@ public final class TunKind implements LinkKind {
         }
 
         @Override
-        public String serverBind() {
-            return new HostPort(Reflection.SERVER, 0).text();
+        public String serverBindAddress() {
+            return new HostPort(AddressReflector.SERVER, 0).text();
         }
 
         @Override
-        public synchronized List<List<String>> members(final int count) {
+        public synchronized List<List<String>> nodeAddresses(final int count) {
             final List<List<String>> hosts = IntStream.range(0, count)
                     .mapToObj(from -> IntStream.range(0, count)
-                            .mapToObj(to -> Reflection.member(from, to))
+                            .mapToObj(to -> AddressReflector.nodeAddress(from, to))
                             .toList())
                     .toList();
-            for (int from = members; from < count; from++) {
-                Command.must("ip address add " + hosts.get(from).get(from) + "/32 dev " + DEVICE);
+            for (int from = nodeCount; from < count; from++) {
+                SystemCommand.runChecked("ip address add " + hosts.get(from).get(from) + "/32 dev " + DEVICE);
             }
             for (int from = 0; from < count; from++) {
                 for (int to = 0; to < count; to++) {
-                    if (from != to && Math.max(from, to) >= members) {
-                        Command.must("ip route add " + hosts.get(from).get(to) + " dev " + DEVICE + " src "
-                                + hosts.get(from).get(from));
+                    if (from != to && Math.max(from, to) >= nodeCount) {
+                        SystemCommand.runChecked(
+                                "ip route add " + hosts.get(from).get(to) + " dev " + DEVICE + " src "
+                                        + hosts.get(from).get(from));
                     }
                 }
             }
-            members = Math.max(members, count);
-            relay.ask(() -> {
-                relay.replace(relay.paths().withMembers(count, PROTECTED_BYTES, FRAMING_BYTES));
+            nodeCount = Math.max(nodeCount, count);
+            relay.call(() -> {
+                relay.setPaths(relay.paths().withNodes(count, PROTECTED_BYTES, FRAMING_BYTES));
                 return hosts;
             });
             return hosts;
         }
 
         @Override
-        public Address reach(final Address listening) {
-            final HostPort server = Loopback.checked("tun", Reflection.SERVER, listening);
-            return new HostPort(Reflection.SERVER_ALIAS, server.port());
+        public Address routeTo(final Address serverAddress) {
+            final HostPort server = Loopback.checkServerAddress("tun", AddressReflector.SERVER, serverAddress);
+            return new HostPort(AddressReflector.SERVER_ALIAS, server.port());
         }
 
-        /** Takes the device down with the relay, and with it addresses and routes. */
+        /** Stops the relay and removes the device with its addresses and routes. */
         @Override
         public void close() {
             relay.close();
         }
 
-        private static long sum(final List<PathCounts> counts, final ToLongFunction<PathCounts> which) {
-            return counts.stream().mapToLong(which).sum();
+        private static long sum(final List<PathCounts> counts, final ToLongFunction<PathCounts> counter) {
+            return counts.stream().mapToLong(counter).sum();
         }
 
-        private Baseline count() {
-            // A TUN device counts a packet as sent when it is read, and as dropped when its queue is full: what waits
-            // is in
-            // neither.
-            return new Baseline(
-                    NetworkFiles.sent(DEVICE),
-                    carrier.readCount(),
-                    carrier.refusedCount(),
-                    carrier.foreignCount(),
-                    NetworkFiles.snmp("Udp", "RcvbufErrors"));
+        private TunCounters readCounters() {
+            // A TUN device counts a packet as sent when it is read, and as dropped when its queue is full. Queued
+            // packets are in neither count.
+            return new TunCounters(
+                    ProcNet.txPackets(DEVICE),
+                    forwarder.readCount(),
+                    forwarder.writeFailureCount(),
+                    forwarder.foreignCount(),
+                    ProcNet.snmp("Udp", "RcvbufErrors"));
         }
 
-        private static Paths paths(final Impairment impairment) {
-            return Paths.of(impairment, PROTECTED_BYTES, FRAMING_BYTES);
+        private static LinkPaths paths(final Impairment impairment) {
+            return LinkPaths.of(impairment, PROTECTED_BYTES, FRAMING_BYTES);
         }
 
         /**
-         * Counts since the device was made.
+         * Counters since the device was created.
          *
-         * @param sent packets that the kernel meant to send into it.
-         * @param read packets that the relay has read.
-         * @param refused packets that the kernel did not take back.
-         * @param foreign packets read that are neither the client's nor the server's.
-         * @param overruns datagrams that a receiver's buffer had no room for, in the whole namespace.
+         * @param sent packets that the kernel routed to the device.
+         * @param read packets read by the relay.
+         * @param writeFailures packets that could not be written back.
+         * @param foreign packets read that belong to no path.
+         * @param overruns UDP receive buffer overflows in the whole namespace.
          */
-        private record Baseline(long sent, long read, long refused, long foreign, long overruns) {}
+        private record TunCounters(long sent, long read, long writeFailures, long foreign, long overruns) {}
     }
 }

@@ -1,4 +1,4 @@
-/** The links {@code tun} and {@code nft}, and the network namespaces in which they work. */
+/** The {@code tun} and {@code nft} links, and the network namespaces that they run in. */
 @NullMarked
 package io.fizeau.transports.link.namespace;
 

@@ -2,19 +2,19 @@ package io.fizeau.transports.link.relay;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkReport;
+import io.fizeau.transports.link.LinkWarmUp;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
-import io.fizeau.transports.link.WarmUp;
 import io.fizeau.transports.link.impair.Impairment;
-import io.fizeau.transports.link.namespace.NetworkFiles;
+import io.fizeau.transports.link.namespace.ProcNet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Everything an impairment can ask for, for protocols over UDP that answer to where a datagram came from: a proxy in this process
- * between client and server. Exact by index. Needs no privileges. Immutable and thread-safe.
+ * The {@code udp-proxy} link: an in-process proxy that supports all impairments for UDP protocols that reply to the
+ * source address. Deterministic by packet index, and needs no privileges. Immutable and thread-safe.
  */
 public final class ProxyKind implements LinkKind {
-    private static final Pattern STREAM = Pattern.compile(".*(tcp|tls|http|grpc|websocket).*");
+    private static final Pattern STREAM_TRANSPORT_PATTERN = Pattern.compile(".*(tcp|tls|http|grpc|websocket).*");
 
     @Override
     public String name() {
@@ -37,12 +37,12 @@ public final class ProxyKind implements LinkKind {
 
     @Override
     public String description() {
-        return "everything, for UDP protocols only (not Aeron), without privileges; exact by index";
+        return "all impairments, for UDP protocols only (not Aeron); unprivileged; deterministic by packet index";
     }
 
     @Override
     public Availability availability() {
-        return Availability.yes();
+        return Availability.available();
     }
 
     @Override
@@ -51,24 +51,24 @@ public final class ProxyKind implements LinkKind {
     }
 
     @Override
-    public boolean isCarriedByProcess() {
+    public boolean hasUserSpaceRelay() {
         return true;
     }
 
     @Override
-    public Optional<String> refusal(final Impairment impairment, final String transport) {
-        return Links.refusal(name(), transport).or(() -> refusal(transport));
+    public Optional<String> unsupportedReason(final Impairment impairment, final String transport) {
+        return Links.unsupportedReason(name(), transport).or(() -> refusal(transport));
     }
 
     private static Optional<String> refusal(final String transport) {
         final String name = TransportSpec.parse(transport).transport().name();
         if (name.startsWith("aeron")) {
             return Optional.of("link=udp-proxy cannot carry transport=" + transport
-                    + ": Aeron's way back goes to a port of its own, past the proxy; take link=tun");
+                    + ": Aeron responds to a separate port, which bypasses the proxy; use link=tun");
         }
-        if (STREAM.matcher(name).matches()) {
+        if (STREAM_TRANSPORT_PATTERN.matcher(name).matches()) {
             return Optional.of("link=udp-proxy cannot carry transport=" + transport
-                    + ": before a byte stream a proxy can only stall, which is not loss; take link=tun or link=nft");
+                    + ": a proxy can only stall a byte stream, not drop its packets; use link=tun or link=nft");
         }
         return Optional.empty();
     }
@@ -79,59 +79,59 @@ public final class ProxyKind implements LinkKind {
     }
 
     /**
-     * A proxy on the loopback. What {@link #reach} has given holds until the next {@link #apply}, with which servers and clients are
-     * forgotten. Thread-safe.
+     * A proxy on loopback. Addresses returned by {@link #routeTo} are valid until the next {@link #apply}, which closes
+     * all sessions. Thread-safe.
      */
     private static final class ProxyLink implements Link {
-        /** Ethernet, IP and UDP headers, less the number that a packet carries here. */
-        private static final int FRAMING_BYTES = 42 - ProxyCarrier.NUMBER_BYTES;
+        /** Ethernet, IP and UDP headers, minus the session ID prefix. */
+        private static final int FRAMING_BYTES = 42 - ProxyForwarder.SESSION_ID_BYTES;
 
-        private final ProxyCarrier carrier;
+        private final ProxyForwarder forwarder;
         private final RelayThread relay;
 
-        private ProxyLink(final ProxyCarrier carrier) {
-            this.carrier = carrier;
-            this.relay = new RelayThread("fizeau-udp-proxy", carrier, paths(Impairment.NONE));
+        private ProxyLink(final ProxyForwarder forwarder) {
+            this.forwarder = forwarder;
+            this.relay = new RelayThread("fizeau-udp-proxy", forwarder, paths(Impairment.NONE));
         }
 
         static ProxyLink open() {
             try {
-                return WarmUp.run(new ProxyLink(new ProxyCarrier(Selector.open())));
+                return LinkWarmUp.run(new ProxyLink(new ProxyForwarder(Selector.open())));
             } catch (final IOException e) {
-                throw new TransportException(NextStep.FAIL_RUN, "no proxy can be opened: " + e.getMessage(), e);
+                throw new TransportException(NextStep.FAIL_RUN, "cannot open the proxy: " + e.getMessage(), e);
             }
         }
 
         @Override
         public void apply(final Impairment impairment) {
-            final Paths paths = paths(impairment);
-            relay.ask(() -> {
-                carrier.reset();
-                relay.replace(paths);
+            final LinkPaths paths = paths(impairment);
+            relay.call(() -> {
+                forwarder.reset();
+                relay.setPaths(paths);
                 return true;
             });
         }
 
         @Override
-        public void tcp(final TcpRoute route) {
+        public void configureTcp(final TcpRoute route) {
             if (!route.equals(TcpRoute.SYSTEM)) {
                 throw TransportException.badRequest("link=udp-proxy carries no TCP, so tcp=" + route.text()
-                        + " cannot be pinned: take link=tun or link=nft");
+                        + " cannot be pinned: use link=tun or link=nft");
             }
         }
 
         @Override
         public LinkReport report() {
-            final String trouble = relay.trouble();
-            return relay.ask(() -> new LinkReport(
+            final String error = relay.errorMessage();
+            return relay.call(() -> new LinkReport(
                     "udp-proxy",
                     relay.paths().impairment().text(),
                     relay.paths().toServer().counts(),
                     relay.paths().toClient().counts(),
-                    NetworkFiles.datagramDrops(carrier.ports()),
+                    ProcNet.udpDrops(forwarder.ports()),
                     "none",
-                    trouble,
-                    Map.of("unreachable", Long.toString(carrier.unreachableCount()))));
+                    error,
+                    Map.of("unreachable", Long.toString(forwarder.unreachableCount()))));
         }
 
         @Override
@@ -140,18 +140,18 @@ public final class ProxyKind implements LinkKind {
         }
 
         @Override
-        public String serverBind() {
+        public String serverBindAddress() {
             return HostPort.loopback().text();
         }
 
         @Override
-        public Address reach(final Address listening) {
-            if (listening instanceof HostPort server) {
+        public Address routeTo(final Address serverAddress) {
+            if (serverAddress instanceof HostPort server) {
                 final InetSocketAddress resolved = server.resolve();
-                return HostPort.of(relay.ask(() -> carrier.reach(resolved)));
+                return HostPort.of(relay.call(() -> forwarder.addFrontend(resolved)));
             }
-            throw TransportException.badRequest("address " + listening.text()
-                    + " cannot be reached through link=udp-proxy: it is no host and port");
+            throw TransportException.badRequest("address " + serverAddress.text()
+                    + " cannot be reached through link=udp-proxy: it is not a host and port");
         }
 
         @Override
@@ -159,8 +159,8 @@ public final class ProxyKind implements LinkKind {
             relay.close();
         }
 
-        private static Paths paths(final Impairment impairment) {
-            return Paths.of(impairment, ProxyCarrier.NUMBER_BYTES, FRAMING_BYTES);
+        private static LinkPaths paths(final Impairment impairment) {
+            return LinkPaths.of(impairment, ProxyForwarder.SESSION_ID_BYTES, FRAMING_BYTES);
         }
     }
 }

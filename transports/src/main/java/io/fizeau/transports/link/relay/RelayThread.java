@@ -1,7 +1,7 @@
 package io.fizeau.transports.link.relay;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.error.TransportException.NextStep;
 import io.fizeau.transports.link.Blackout;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -15,132 +15,94 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The thread of a link that carries packets through this process. It works until it is closed; when its work throws, it stops, and
- * {@link #trouble()} says why. Thread-safe.
+ * The thread that forwards packets for a user-space link. It runs until closed. If forwarding throws, it stops
+ * forwarding and {@link #errorMessage()} returns the error. Thread-safe.
  */
 public final class RelayThread implements AutoCloseable {
-    /** What carries the packets; its methods are called by the relay's thread only. */
-    public interface DatagramSender {
-        /** Called first. */
-        default void onStart() {}
 
-        /**
-         * Carries what there is.
-         *
-         * @param paths both directions.
-         * @return how many packets came or went.
-         */
-        int carry(Paths paths);
+    private static final long REQUEST_TIMEOUT_SECONDS = 5;
 
-        /**
-         * Waits, a little, for something to carry.
-         *
-         * @param workCount what {@link #carry} returned.
-         * @param paths both directions.
-         */
-        void idle(int workCount, Paths paths);
-
-        /** Called last: releases what carries. */
-        void onClose();
-    }
-
-    private static final long PATIENCE_S = 5;
-
-    /** What other threads want done between two packets. */
+    /** Tasks from other threads, run between duty cycles. */
     private final ConcurrentLinkedQueue<FutureTask<?>> requests = new ConcurrentLinkedQueue<>();
 
     private final String name;
     private final AgentRunner runner;
     private final Thread thread;
-    private final DatagramSender carrier;
-    /** Written by the relay's thread. */
-    private Paths paths;
-    /** Written by the relay's thread. */
-    private volatile String trouble = "";
+    private final PacketForwarder forwarder;
+    /** Written by the relay thread. */
+    private LinkPaths paths;
+    /** Written by the relay thread. */
+    private volatile String errorMessage = "";
 
     /**
      * Starts the thread.
      *
-     * @param name its name.
-     * @param carrier what it works with, which is closed with it.
-     * @param first the paths to begin with.
+     * @param forwarder the forwarder, which is closed with the thread.
      */
-    public RelayThread(final String name, final DatagramSender carrier, final Paths first) {
+    public RelayThread(final String name, final PacketForwarder forwarder, final LinkPaths initialPaths) {
         this.name = name;
-        this.carrier = carrier;
-        this.paths = first;
-        this.runner = new AgentRunner(new Waiting(), this::onError, null, new Relaying());
+        this.forwarder = forwarder;
+        this.paths = initialPaths;
+        this.runner = new AgentRunner(new RelayIdleStrategy(), this::onError, null, new RelayAgent());
         this.thread = AgentRunner.startOnThread(runner, task -> {
-            final Thread made = new Thread(task, name);
-            made.setDaemon(true);
-            return made;
+            final Thread newThread = new Thread(task, name);
+            newThread.setDaemon(true);
+            return newThread;
         });
         assert thread.isDaemon();
     }
 
     /**
-     * Has the relay's thread do something between two packets.
+     * Runs a task on the relay thread between duty cycles and waits for its result.
      *
-     * @param request what to do.
-     * @param <T> what it gives.
-     * @return what it gave.
-     * @throws io.fizeau.core.error.TransportException if the thread has stopped, or does not answer.
+     * @throws io.fizeau.core.error.TransportException if the task fails or times out.
      */
-    public <T> T ask(final Callable<T> request) {
+    public <T> T call(final Callable<T> request) {
         final FutureTask<T> task = new FutureTask<>(request);
         requests.add(task);
         try {
-            return task.get(PATIENCE_S, TimeUnit.SECONDS);
+            return task.get(REQUEST_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw failed("interrupted while waiting for the link's relay", e);
+            throw failure("interrupted while waiting for the link's relay", e);
         } catch (final TimeoutException e) {
-            throw failed("the link's relay does not answer within " + PATIENCE_S + " s", e);
+            throw failure("the link's relay did not respond within " + REQUEST_TIMEOUT_SECONDS + " s", e);
         } catch (final ExecutionException e) {
-            if (e.getCause() instanceof TransportException known) {
-                throw known;
+            if (e.getCause() instanceof TransportException cause) {
+                throw cause;
             }
-            throw failed("the link's relay failed: " + e.getCause(), e);
+            throw failure("the link's relay failed: " + e.getCause(), e);
         }
     }
 
-    private static TransportException failed(final String message, final Exception cause) {
+    private static TransportException failure(final String message, final Exception cause) {
         return new TransportException(NextStep.FAIL_RUN, message, cause);
     }
 
-    /**
-     * Replaces the paths; to be called within {@link #ask}.
-     *
-     * @param next the new paths.
-     */
-    public void replace(final Paths next) {
+    /** Replaces the paths. Must be called from a task passed to {@link #call}. */
+    public void setPaths(final LinkPaths next) {
         paths = next;
     }
 
-    /** The paths, for use within {@link #ask}. */
-    public Paths paths() {
+    /** Returns the paths. Must be called from a task passed to {@link #call}. */
+    public LinkPaths paths() {
         return paths;
     }
 
-    /**
-     * Loses everything in both directions for a while.
-     *
-     * @param duration how long.
-     * @return when it began and ends.
-     */
+    /** Drops all packets in both directions for the given duration, and returns the start and end times. */
     public Blackout blackout(final Duration duration) {
-        final long lengthNs = Blackout.checkedNs(duration);
-        return ask(() -> {
+        final long durationNs = Blackout.validateDurationNs(duration);
+        return call(() -> {
             final long nowNs = System.nanoTime();
-            paths.toServer().blackout(nowNs, nowNs + lengthNs);
-            paths.toClient().blackout(nowNs, nowNs + lengthNs);
-            return new Blackout(nowNs, nowNs + lengthNs);
+            paths.toServer().blackout(nowNs, nowNs + durationNs);
+            paths.toClient().blackout(nowNs, nowNs + durationNs);
+            return new Blackout(nowNs, nowNs + durationNs);
         });
     }
 
-    /** Why the thread has stopped, or empty. */
-    public String trouble() {
-        return trouble;
+    /** Returns the error that stopped forwarding, or an empty string. */
+    public String errorMessage() {
+        return errorMessage;
     }
 
     @Override
@@ -149,13 +111,13 @@ public final class RelayThread implements AutoCloseable {
     }
 
     private void onError(final Throwable error) {
-        trouble = "the link's relay stopped: " + error;
+        errorMessage = "the link's relay stopped: " + error;
     }
 
-    private final class Relaying implements Agent {
+    private final class RelayAgent implements Agent {
         @Override
         public void onStart() {
-            carrier.onStart();
+            forwarder.onStart();
         }
 
         @Override
@@ -163,13 +125,13 @@ public final class RelayThread implements AutoCloseable {
             for (FutureTask<?> task = requests.poll(); task != null; task = requests.poll()) {
                 task.run();
             }
-            // After an error it only answers: a link that goes on after it lost a packet would hide that.
-            return trouble.isEmpty() ? carrier.carry(paths) : 0;
+            // After an error only serve requests: continuing to forward would hide the lost packet.
+            return errorMessage.isEmpty() ? forwarder.forward(paths) : 0;
         }
 
         @Override
         public void onClose() {
-            carrier.onClose();
+            forwarder.onClose();
         }
 
         @Override
@@ -178,20 +140,20 @@ public final class RelayThread implements AutoCloseable {
         }
     }
 
-    private final class Waiting implements IdleStrategy {
+    private final class RelayIdleStrategy implements IdleStrategy {
         @Override
         public void idle(final int workCount) {
-            carrier.idle(workCount, paths);
+            forwarder.idle(workCount, paths);
         }
 
         @Override
         public void idle() {
-            carrier.idle(0, paths);
+            forwarder.idle(0, paths);
         }
 
         @Override
         public void reset() {
-            // What it waits for is in the paths.
+            // No state: the wait time is derived from the paths.
         }
     }
 }

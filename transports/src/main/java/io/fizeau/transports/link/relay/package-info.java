@@ -1,4 +1,4 @@
-/** The link {@code udp-proxy}, and the thread that carries the packets of a link through this process. */
+/** The {@code udp-proxy} link, and the relay thread that forwards packets for user-space links. */
 @NullMarked
 package io.fizeau.transports.link.relay;
 

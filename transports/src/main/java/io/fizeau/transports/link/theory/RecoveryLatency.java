@@ -1,40 +1,35 @@
 package io.fizeau.transports.link.theory;
 
 /**
- * How long a message takes from its first sending to its delivery if its packet is lost once and what repairs it is not. All times in ns.
- * Assumptions: the round trip is twice the way, packets leave at a constant gap, nothing queues, processing takes no time. Without loss
- * a message takes half a round trip. Pure functions; a value out of range throws
- * {@link io.fizeau.core.error.TransportException}.
+ * Models the latency from first transmission to delivery of a message whose packet is lost exactly once. Assumes a
+ * symmetric path, a constant inter-packet gap, no queueing and no processing time, so the latency without loss is
+ * RTT/2.
+ *
+ * <p>All times are non-negative nanoseconds; {@code gapNs} is the inter-packet gap. The functions are pure and throw
+ * {@link io.fizeau.core.error.TransportException} for an argument out of range.
  */
 public final class RecoveryLatency {
     private static final double TIME_THRESHOLD = 9 / 8.0;
     private static final int PACKET_THRESHOLD = 3;
-    private static final int VARIATIONS = 4;
+    private static final int RTTVAR_MULTIPLIER = 4;
 
     private RecoveryLatency() {}
 
     /**
-     * The receiver asks for it when the next packet shows the hole: {@code 1.5 RTT + gap + NAK delay} (half a round trip each for the
-     * packet behind, the request and the repair).
+     * Returns the latency of NAK-based recovery: {@code 1.5 RTT + gap + NAK delay}. The next packet, the NAK and the
+     * retransmission each take RTT/2.
      *
-     * @param rttNs round trip, 0 or more.
-     * @param gapNs from a packet to the next, 0 or more.
-     * @param nakDelayNs how long the receiver waits before it asks, 0 or more.
-     * @return ns.
+     * @param nakDelayNs the receiver's delay before it sends a NAK.
      */
     public static double nakNs(final double rttNs, final double gapNs, final double nakDelayNs) {
         check(rttNs, gapNs);
-        Ranges.atLeast("nakDelayNs", nakDelayNs, 0);
+        RangeChecks.checkAtLeast("nakDelayNs", nakDelayNs, 0);
         return 1.5 * rttNs + gapNs + nakDelayNs;
     }
 
     /**
-     * The sender resends when three later packets are acknowledged: {@code 1.5 RTT + 3 gaps} (RFC 9002 section 6.1.1, RFC 6675).
-     * Assumes that each packet is acknowledged at once.
-     *
-     * @param rttNs round trip, 0 or more.
-     * @param gapNs from a packet to the next, 0 or more.
-     * @return ns.
+     * Returns the latency of fast retransmit after three later packets are acknowledged: {@code 1.5 RTT + 3 gaps} (RFC
+     * 9002 section 6.1.1, RFC 6675). Assumes no delayed ACKs.
      */
     public static double packetThresholdNs(final double rttNs, final double gapNs) {
         check(rttNs, gapNs);
@@ -42,103 +37,77 @@ public final class RecoveryLatency {
     }
 
     /**
-     * The sender resends when a later packet is acknowledged and 9/8 of a round trip have passed since the sending (RFC 9002 section
-     * 6.1.2): {@code max(9/8 RTT, granularity, RTT + gap) + RTT/2}. RACK (RFC 8985) allows a quarter of
-     * the least round trip for reordering instead of an eighth.
+     * Returns the latency of time-threshold loss detection (RFC 9002 section 6.1.2):
+     * {@code max(9/8 RTT, granularity, RTT + gap) + RTT/2}. RACK (RFC 8985) uses a reordering window of a quarter of
+     * the min RTT instead of an eighth.
      *
-     * @param rttNs round trip, 0 or more.
-     * @param gapNs from a packet to the next, 0 or more.
-     * @param granularityNs the least time threshold, 0 or more; RFC 9002 recommends 1 ms.
-     * @return ns.
+     * @param granularityNs the min time threshold; RFC 9002 recommends 1 ms.
      */
     public static double timeThresholdNs(final double rttNs, final double gapNs, final double granularityNs) {
         check(rttNs, gapNs);
-        Ranges.atLeast("granularityNs", granularityNs, 0);
+        RangeChecks.checkAtLeast("granularityNs", granularityNs, 0);
         return Math.max(Math.max(TIME_THRESHOLD * rttNs, granularityNs), rttNs + gapNs) + rttNs / 2;
     }
 
     /**
-     * The sender resends on whichever threshold is reached first.
+     * Returns the latency of SACK-based recovery, which uses the packet or time threshold, whichever is reached first.
      *
-     * @param rttNs round trip, 0 or more.
-     * @param gapNs from a packet to the next, 0 or more.
-     * @param granularityNs the least time threshold, 0 or more.
-     * @return ns.
+     * @param granularityNs the min time threshold.
      */
     public static double sackNs(final double rttNs, final double gapNs, final double granularityNs) {
         return Math.min(packetThresholdNs(rttNs, gapNs), timeThresholdNs(rttNs, gapNs, granularityNs));
     }
 
     /**
-     * The last packet is lost and nothing shows it but a timer: {@code timer + one-way delay}. Assumes that what the timer sends
-     * carries the lost data.
+     * Returns the latency of a tail loss, which only a timer detects: {@code timer + RTT/2}. Assumes that the packet
+     * sent on timeout carries the lost data.
      *
-     * @param rttNs round trip, 0 or more.
-     * @param timerNs {@link #probeTimeoutNs} or {@link #retransmissionTimeoutNs}, 0 or more.
-     * @return ns.
+     * @param timerNs {@link #probeTimeoutNs} or {@link #retransmissionTimeoutNs}.
      */
     public static double tailNs(final double rttNs, final double timerNs) {
-        Ranges.atLeast("rttNs", rttNs, 0);
-        Ranges.atLeast("timerNs", timerNs, 0);
+        RangeChecks.checkAtLeast("rttNs", rttNs, 0);
+        RangeChecks.checkAtLeast("timerNs", timerNs, 0);
         return timerNs + rttNs / 2;
     }
 
     /**
-     * The probe time-out of RFC 9002 section 6.2.1, not backed off: {@code smoothed RTT + max(4 variation, granularity) + max ack
-     * delay}.
-     *
-     * @param smoothedRttNs smoothed round trip, 0 or more.
-     * @param variationNs its mean deviation, 0 or more.
-     * @param granularityNs the timer's granularity, 0 or more.
-     * @param maxAckDelayNs how long the peer may hold an acknowledgement back, 0 or more.
-     * @return ns.
+     * Returns the PTO of RFC 9002 section 6.2.1 without backoff:
+     * {@code SRTT + max(4 RTTVAR, granularity) + max_ack_delay}.
      */
     public static double probeTimeoutNs(
-            final double smoothedRttNs,
-            final double variationNs,
-            final double granularityNs,
-            final double maxAckDelayNs) {
-        Ranges.atLeast("maxAckDelayNs", maxAckDelayNs, 0);
-        return retransmissionTimeoutNs(smoothedRttNs, variationNs, granularityNs, 0) + maxAckDelayNs;
+            final double smoothedRttNs, final double rttVarNs, final double granularityNs, final double maxAckDelayNs) {
+        RangeChecks.checkAtLeast("maxAckDelayNs", maxAckDelayNs, 0);
+        return retransmissionTimeoutNs(smoothedRttNs, rttVarNs, granularityNs, 0) + maxAckDelayNs;
     }
 
     /**
-     * The retransmission time-out of RFC 6298 section 2, not backed off: {@code max(floor, smoothed RTT + max(granularity, 4
-     * variation))}. The RFC's floor is 1 s. Linux differs: there the floor (200 ms, or a route's rto_min) holds for the second term
-     * and not for the sum, for which pass it as the granularity and 0 as the floor.
-     *
-     * @param smoothedRttNs smoothed round trip, 0 or more.
-     * @param variationNs its mean deviation, 0 or more.
-     * @param granularityNs the clock's granularity, 0 or more.
-     * @param floorNs the least time-out, 0 or more.
-     * @return ns.
+     * Returns the RTO of RFC 6298 section 2 without backoff: {@code max(min RTO, SRTT + max(granularity, 4 RTTVAR))}.
+     * The RFC's min RTO is 1 s. Linux applies its minimum (200 ms, or the route's rto_min) to the second term instead
+     * of the sum; to model that, pass it as the granularity and 0 as the min RTO.
      */
     public static double retransmissionTimeoutNs(
-            final double smoothedRttNs, final double variationNs, final double granularityNs, final double floorNs) {
-        Ranges.atLeast("smoothedRttNs", smoothedRttNs, 0);
-        Ranges.atLeast("variationNs", variationNs, 0);
-        Ranges.atLeast("granularityNs", granularityNs, 0);
-        Ranges.atLeast("floorNs", floorNs, 0);
-        return Math.max(floorNs, smoothedRttNs + Math.max(granularityNs, VARIATIONS * variationNs));
+            final double smoothedRttNs, final double rttVarNs, final double granularityNs, final double minRtoNs) {
+        RangeChecks.checkAtLeast("smoothedRttNs", smoothedRttNs, 0);
+        RangeChecks.checkAtLeast("variationNs", rttVarNs, 0);
+        RangeChecks.checkAtLeast("granularityNs", granularityNs, 0);
+        RangeChecks.checkAtLeast("floorNs", minRtoNs, 0);
+        return Math.max(minRtoNs, smoothedRttNs + Math.max(granularityNs, RTTVAR_MULTIPLIER * rttVarNs));
     }
 
     /**
-     * A block code repairs it without asking, at the latest when the last packet of the block is there: at most {@code RTT/2 + n
-     * gaps}. Assumes that a block always fills.
+     * Returns the worst-case latency of FEC recovery with a block code: {@code RTT/2 + n gaps}. Assumes that blocks
+     * always fill.
      *
-     * @param rttNs round trip, 0 or more.
-     * @param gapNs from a packet to the next, 0 or more.
-     * @param blockPackets packets in a block, data and repair, 1 or more.
-     * @return ns, the greatest.
+     * @param blockPackets n, the number of source and repair packets per block, at least 1.
      */
     public static double fecNs(final double rttNs, final double gapNs, final int blockPackets) {
         check(rttNs, gapNs);
-        Ranges.atLeast("blockPackets", blockPackets, 1);
+        RangeChecks.checkAtLeast("blockPackets", blockPackets, 1);
         return rttNs / 2 + blockPackets * gapNs;
     }
 
     private static void check(final double rttNs, final double gapNs) {
-        Ranges.atLeast("rttNs", rttNs, 0);
-        Ranges.atLeast("gapNs", gapNs, 0);
+        RangeChecks.checkAtLeast("rttNs", rttNs, 0);
+        RangeChecks.checkAtLeast("gapNs", gapNs, 0);
     }
 }

@@ -1,4 +1,4 @@
-/** Textbook formulas for loss recovery, to lay beside what was measured; each names its source, assumptions, units and range. */
+/** Analytical models of loss recovery, for comparison with measurements. Each states its source and assumptions. */
 @NullMarked
 package io.fizeau.transports.link.theory;
 

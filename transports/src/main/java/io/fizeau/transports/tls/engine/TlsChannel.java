@@ -1,8 +1,7 @@
 package io.fizeau.transports.tls.engine;
 
 import io.fizeau.transports.nio.ConnectionChannel;
-import io.fizeau.transports.socket.PeerRefusedException;
-import io.fizeau.transports.tls.engine.TlsOutput.LeftOver;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -14,56 +13,56 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
 /**
- * TLS between a socket and the bytes of a connection. What a handshake has to compute is computed on the driving thread.
+ * A TLS channel over a non-blocking socket. Delegated handshake tasks run on the polling thread.
  *
- * <p>It holds at most a record that has come in part and what was read behind it ({@link #incoming} at the most), one record's
- * bytes that its reader had no room for, and what the socket did not take of one write (as much at the most). The engine
- * itself believes in no longer record and no longer handshake message than the standard allows.
+ * <p>Buffering is bounded: undecrypted input up to the size of {@link #networkIn}, the undelivered plaintext of one
+ * record, and the unwritten remainder of one write. The engine itself enforces the standard's limits on record and
+ * handshake message lengths.
  */
 final class TlsChannel implements ConnectionChannel {
     /** The engine with its session and ciphers. */
     private static final int STATE_BYTES = 8 << 10;
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
     /**
-     * How much a client may say without a byte of a message in it, some forty requests for new keys: the JDK's engine answers each
-     * of them, and keeps the answer with a cipher of its own.
+     * The max bytes that a client may send without application data, about forty KeyUpdate requests. The JDK's engine
+     * queues a response with its own cipher for each one.
      */
-    private static final int MOST_IDLE_BYTES_OF_CLIENT = 1 << 10;
-    /** The same for a server, which gives its clients tickets, each with their certificate in it, before its first byte. */
-    private static final int MOST_IDLE_BYTES_OF_SERVER = 32 << 10;
+    private static final int MAX_CLIENT_CONTROL_BYTES = 1 << 10;
+    /** The same limit for a server. It is higher because session tickets contain the client's certificate. */
+    private static final int MAX_SERVER_CONTROL_BYTES = 32 << 10;
 
     private final SocketChannel socket;
     private final SSLEngine engine;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final TlsOutput output;
-    private final boolean isOneThread;
+    private final boolean isSingleThreaded;
 
-    // Of the driving thread.
-    private final ByteBuffer incoming;
-    private final ByteBuffer plain;
-    private final LeftOver unread = new LeftOver();
-    private final LeftOver undelivered = new LeftOver();
-    private boolean mayUnwrap;
-    private boolean hasEnded;
-    private boolean hasHeard;
-    private int idleBytes; // since the last byte of a message
+    // Confined to the polling thread.
+    private final ByteBuffer networkIn;
+    private final ByteBuffer plaintext;
+    private final TlsSpillBuffer pendingCiphertext = new TlsSpillBuffer();
+    private final TlsSpillBuffer pendingPlaintext = new TlsSpillBuffer();
+    private boolean canUnwrap;
+    private boolean isInboundClosed;
+    private boolean hasReceived;
+    private int controlBytes; // received since the last application data
 
-    private volatile boolean hasBegun; // by the driving thread
+    private volatile boolean isHandshakeStarted; // written by the polling thread
 
     TlsChannel(
             final SocketChannel socket,
             final SSLEngine engine,
-            final ByteBuffer incoming,
-            final ByteBuffer plain,
-            final ByteBuffer outgoing,
-            final boolean isOneThread) {
+            final ByteBuffer networkIn,
+            final ByteBuffer plaintext,
+            final ByteBuffer networkOut,
+            final boolean isSingleThreaded) {
         this.socket = socket;
         this.engine = engine;
-        this.incoming = incoming;
-        this.plain = plain;
-        this.output = new TlsOutput(socket, engine, outgoing);
-        this.isOneThread = isOneThread;
+        this.networkIn = networkIn;
+        this.plaintext = plaintext;
+        this.output = new TlsOutput(socket, engine, networkOut);
+        this.isSingleThreaded = isSingleThreaded;
     }
 
     @Override
@@ -74,46 +73,46 @@ final class TlsChannel implements ConnectionChannel {
     @Override
     public boolean handshake() throws IOException {
         try {
-            if (!hasBegun) {
+            if (!isHandshakeStarted) {
                 engine.beginHandshake();
-                hasBegun = true;
+                isHandshakeStarted = true;
             }
-            return shakeHands();
-        } catch (final PeerRefusedException e) {
+            return doHandshake();
+        } catch (final PeerRejectedException e) {
             throw e;
         } catch (final SSLException | RuntimeException e) {
-            throw refused(e);
+            throw toRejection(e);
         } catch (final IOException e) {
-            if (hasHeard == engine.getUseClientMode()) {
-                throw e; // an accepted peer that came and went without a word, or a server that was one
+            if (hasReceived == engine.getUseClientMode()) {
+                throw e; // a client that closed without sending anything, or a server that did respond
             }
-            throw new PeerRefusedException(
-                    hasHeard
-                            ? "it ended the connection in the handshake"
-                            : "it ended the connection at the first bytes: start both ends with the same transport",
+            throw new PeerRejectedException(
+                    hasReceived
+                            ? "it closed the connection during the handshake"
+                            : "it closed the connection after the ClientHello: start both ends with the same transport",
                     e);
         }
     }
 
-    private boolean shakeHands() throws IOException {
-        boolean isAgain = true;
-        while (isAgain) {
+    private boolean doHandshake() throws IOException {
+        boolean canContinue = true;
+        while (canContinue) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> runTasks();
                 case NEED_WRAP -> {
-                    output.oweFor(0);
-                    output.write(NOTHING);
-                    isAgain = !output.hasUnwritten();
+                    output.requestWrap(0);
+                    output.write(EMPTY_BUFFER);
+                    canContinue = !output.hasUnwritten();
                 }
-                case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> isAgain = readHandshake();
+                case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> canContinue = readHandshake();
                 case FINISHED, NOT_HANDSHAKING -> {
-                    mayUnwrap = !unread.isEmpty();
-                    output.write(NOTHING);
+                    canUnwrap = !pendingCiphertext.isEmpty();
+                    output.write(EMPTY_BUFFER);
                     if (output.hasUnwritten()) {
                         return false;
                     }
-                    if (!isOneThread) {
-                        output.sealsAlone();
+                    if (!isSingleThreaded) {
+                        output.usePrivateBuffer();
                     }
                     return true;
                 }
@@ -122,29 +121,29 @@ final class TlsChannel implements ConnectionChannel {
         return false;
     }
 
-    /** Takes in one read at the most; true if it moved something on. */
+    /** Reads at most once and returns whether the handshake made progress. */
     private boolean readHandshake() throws IOException {
         final int count = fill(true);
-        boolean hasMoved = false;
+        boolean madeProgress = false;
         HandshakeStatus status = HandshakeStatus.NEED_UNWRAP;
         while (status == HandshakeStatus.NEED_UNWRAP || status == HandshakeStatus.NEED_UNWRAP_AGAIN) {
-            final SSLEngineResult result = engine.unwrap(incoming, plain.clear());
+            final SSLEngineResult result = engine.unwrap(networkIn, plaintext.clear());
             if (result.getStatus() == Status.CLOSED) {
-                throw new IOException("the peer ended the connection in the handshake");
+                throw new IOException("the peer closed the connection during the handshake");
             }
-            keepPlain();
+            bufferPlaintext();
             status = result.getHandshakeStatus();
             if (result.bytesConsumed() == 0) {
-                hasMoved |= status == HandshakeStatus.NEED_TASK || status == HandshakeStatus.NEED_WRAP;
+                madeProgress |= status == HandshakeStatus.NEED_TASK || status == HandshakeStatus.NEED_WRAP;
                 break;
             }
-            hasMoved = true;
+            madeProgress = true;
         }
-        unread.keep(incoming);
-        if (count < 0 && !hasMoved) {
-            throw new IOException("the peer ended the connection in the handshake");
+        pendingCiphertext.store(networkIn);
+        if (count < 0 && !madeProgress) {
+            throw new IOException("the peer closed the connection during the handshake");
         }
-        return hasMoved;
+        return madeProgress;
     }
 
     private void runTasks() {
@@ -155,106 +154,109 @@ final class TlsChannel implements ConnectionChannel {
 
     @Override
     public int read(final ByteBuffer target) throws IOException {
-        final int left = undelivered.moveTo(target);
-        if (left > 0) {
-            return left;
+        final int bufferedBytes = pendingPlaintext.moveTo(target);
+        if (bufferedBytes > 0) {
+            return bufferedBytes;
         }
-        if (hasEnded) {
+        if (isInboundClosed) {
             return -1;
         }
         try {
             return unwrap(target);
         } catch (final SSLException | RuntimeException e) {
-            throw refused(e);
+            throw toRejection(e);
         }
     }
 
     private int unwrap(final ByteBuffer target) throws IOException {
-        final int count = fill(!mayUnwrap);
-        if (count == 0 && !mayUnwrap) {
-            unread.keep(incoming);
+        final int count = fill(!canUnwrap);
+        if (count == 0 && !canUnwrap) {
+            pendingCiphertext.store(networkIn);
             return 0;
         }
         final int start = target.position();
         Status status = Status.OK;
-        while (status == Status.OK && incoming.hasRemaining() && target.hasRemaining() && undelivered.isEmpty()) {
-            SSLEngineResult result = engine.unwrap(incoming, target);
+        while (status == Status.OK && networkIn.hasRemaining() && target.hasRemaining() && pendingPlaintext.isEmpty()) {
+            SSLEngineResult result = engine.unwrap(networkIn, target);
             if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-                result = engine.unwrap(incoming, plain.clear());
-                keepPlain();
-                undelivered.moveTo(target);
+                result = engine.unwrap(networkIn, plaintext.clear());
+                bufferPlaintext();
+                pendingPlaintext.moveTo(target);
             }
-            status = statusOfInput(result);
-            settle(result);
+            status = inboundStatus(result);
+            handlePostHandshake(result);
         }
-        hasEnded = status == Status.CLOSED;
-        mayUnwrap = hasEnded || (status == Status.OK && incoming.hasRemaining());
-        unread.keep(incoming);
-        final int moved = target.position() - start;
-        if (moved > 0) {
-            return moved;
+        isInboundClosed = status == Status.CLOSED;
+        canUnwrap = isInboundClosed || (status == Status.OK && networkIn.hasRemaining());
+        pendingCiphertext.store(networkIn);
+        final int producedBytes = target.position() - start;
+        if (producedBytes > 0) {
+            return producedBytes;
         }
-        if (hasEnded) {
+        if (isInboundClosed) {
             return -1;
         }
         if (count < 0) {
-            throw new IOException("the peer's stream was cut off");
+            throw new IOException("the TLS stream was truncated without close_notify");
         }
         return 0;
     }
 
-    /** Once its output is closed, Conscrypt's engine answers CLOSED to every call, although the peer still speaks. */
-    private Status statusOfInput(final SSLEngineResult result) {
+    /**
+     * Works around Conscrypt, whose engine returns CLOSED from every call after closeOutbound, even while input is
+     * open.
+     */
+    private Status inboundStatus(final SSLEngineResult result) {
         final boolean isStillOpen =
                 result.getStatus() == Status.CLOSED && result.bytesConsumed() > 0 && !engine.isInboundDone();
         return isStillOpen ? Status.OK : result.getStatus();
     }
 
-    /** What came beside the bytes of the connection, such as a request for new keys. */
-    private void settle(final SSLEngineResult result) throws PeerRefusedException {
-        boolean isOwed = false;
+    /** Handles post-handshake messages such as KeyUpdate. */
+    private void handlePostHandshake(final SSLEngineResult result) throws PeerRejectedException {
+        boolean needsWrap = false;
         if (result.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
             runTasks();
-            isOwed = engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP;
+            needsWrap = engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP;
         }
         if (result.bytesProduced() == 0) {
-            settleIdle(result.bytesConsumed(), isOwed);
+            onControlRecord(result.bytesConsumed(), needsWrap);
             return;
         }
-        idleBytes = 0;
-        if (isOwed) {
-            output.oweFor(0);
+        controlBytes = 0;
+        if (needsWrap) {
+            output.requestWrap(0);
         }
     }
 
-    private void settleIdle(final int bytes, final boolean isOwed) throws PeerRefusedException {
-        idleBytes += bytes;
-        final int askedBytes = isOwed ? output.oweFor(bytes) : 0;
-        final int most = engine.getUseClientMode() ? MOST_IDLE_BYTES_OF_SERVER : MOST_IDLE_BYTES_OF_CLIENT;
-        if (idleBytes > most || askedBytes > most) {
-            throw new PeerRefusedException(
-                    "it sends record after record without a message, such as requests for new keys");
+    private void onControlRecord(final int bytes, final boolean needsWrap) throws PeerRejectedException {
+        controlBytes += bytes;
+        final int unansweredBytes = needsWrap ? output.requestWrap(bytes) : 0;
+        final int maxBytes = engine.getUseClientMode() ? MAX_SERVER_CONTROL_BYTES : MAX_CLIENT_CONTROL_BYTES;
+        if (controlBytes > maxBytes || unansweredBytes > maxBytes) {
+            throw new PeerRejectedException(
+                    "it sent too many records without application data, such as KeyUpdate requests");
         }
     }
 
-    private void keepPlain() {
-        if (plain.flip().hasRemaining()) {
-            undelivered.keep(plain);
+    private void bufferPlaintext() {
+        if (plaintext.flip().hasRemaining()) {
+            pendingPlaintext.store(plaintext);
         }
     }
 
     /**
-     * Puts what is left over into the node's buffer and, if it reads, what the socket has behind it. A read is not needed while whole
-     * records are left over.
+     * Moves buffered ciphertext into the node's buffer and optionally appends a socket read, which is unnecessary while
+     * complete records remain.
      *
-     * @return what the read gave; 0 without one.
+     * @return the result of the read, or 0 without one.
      */
-    private int fill(final boolean reads) throws IOException {
-        incoming.clear();
-        unread.moveTo(incoming);
-        final int count = reads ? socket.read(incoming) : 0;
-        hasHeard |= count > 0;
-        incoming.flip();
+    private int fill(final boolean shouldRead) throws IOException {
+        networkIn.clear();
+        pendingCiphertext.moveTo(networkIn);
+        final int count = shouldRead ? socket.read(networkIn) : 0;
+        hasReceived |= count > 0;
+        networkIn.flip();
         return count;
     }
 
@@ -269,8 +271,8 @@ final class TlsChannel implements ConnectionChannel {
     }
 
     @Override
-    public boolean hasInput() {
-        return mayUnwrap || !undelivered.isEmpty();
+    public boolean hasBufferedInput() {
+        return canUnwrap || !pendingPlaintext.isEmpty();
     }
 
     @Override
@@ -284,19 +286,22 @@ final class TlsChannel implements ConnectionChannel {
             return;
         }
         try {
-            if (hasBegun && socket.isConnected()) {
-                output.sayGoodbye();
+            if (isHandshakeStarted && socket.isConnected()) {
+                output.trySendCloseNotify();
             }
         } finally {
             socket.close();
-            unread.close();
-            undelivered.close();
+            pendingCiphertext.close();
+            pendingPlaintext.close();
             output.close();
         }
     }
 
-    /** Also what an engine throws that stumbles over what its peer sent: it must not stop the loop for the others. */
-    static PeerRefusedException refused(final Exception e) {
-        return new PeerRefusedException(TlsErrors.reason(e), e);
+    /**
+     * Converts an engine exception, including an unchecked one caused by peer input, so that it fails only this
+     * connection.
+     */
+    static PeerRejectedException toRejection(final Exception e) {
+        return new PeerRejectedException(TlsErrors.reason(e), e);
     }
 }

@@ -4,7 +4,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
-import io.fizeau.transports.keys.KeyFolder;
+import io.fizeau.transports.keys.KeyDirectory;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -21,63 +21,58 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS as every transport here speaks it: 1.3 and nothing older, the peer verified against the folder of keys, the client's
- * certificate too if that is asked for, and a full handshake each time (a listening end gives nobody a ticket and resumes no
- * session, so that a handshake costs the same whoever came before, and nobody stays known longer than his certificate is valid).
+ * The TLS configuration shared by all transports: TLS 1.3 only, peer verification against the key directory, and
+ * optional client authentication. Servers issue no session tickets and resume no sessions, so every handshake costs the
+ * same and no peer is accepted after its certificate has expired.
  *
- * <p>A transport adds {@link #options()} to its own, answers {@link #availability(Settings)}, and makes one instance when a node
- * opens, which reads the keys. Immutable and thread-safe.
+ * <p>A transport adds {@link #options()} to its own, delegates to {@link #availability(Settings)}, and creates one
+ * instance per node, which loads the keys. Immutable and thread-safe.
  */
 public final class TlsContexts {
-    /** Whose TLS. */
+    /** The JSSE provider. */
     public static final Option<TlsProvider> PROVIDER =
-            Option.choice("provider", TlsProvider.class, TlsProvider.JDK, "whose TLS: the JDK's, or Conscrypt's");
+            Option.choice("provider", TlsProvider.class, TlsProvider.JDK, "JSSE provider: the JDK or Conscrypt");
 
-    /** Whether clients prove who they are. */
+    /** Whether clients must authenticate. */
     public static final Option<Boolean> CLIENT_AUTH = Option.flag(
             "clientAuth",
             false,
-            "mutual authentication: a listener refuses who has no trusted certificate, a connecting end shows its own");
+            "mutual TLS: the client presents a certificate, and the server requires a trusted one");
 
-    private static final List<Option<?>> OPTIONS = List.of(KeyFolder.KEYS, PROVIDER, CLIENT_AUTH);
+    private static final List<Option<?>> OPTIONS = List.of(KeyDirectory.KEYS, PROVIDER, CLIENT_AUTH);
     private static final String PROTOCOL = "TLSv1.3";
-    private static final int LONGEST_TICKET_SECONDS = Math.toIntExact(TimeUnit.DAYS.toSeconds(7));
+    private static final int MAX_TICKET_LIFETIME_SECONDS = Math.toIntExact(TimeUnit.DAYS.toSeconds(7));
     /**
-     * What both have in hardware first, so that providers are compared in the same thing. Conscrypt orders those of 1.3 so by itself,
-     * and lets nobody choose: given these alone, it finds no certificate that would fit the older ones.
+     * Hardware-accelerated suites first, so that both providers are compared on the same cipher. Conscrypt uses this
+     * order for TLS 1.3 by itself and does not allow configuring it: given only these suites, it finds no matching
+     * certificate.
      */
-    private static final String[] SUITES = {
+    private static final String[] CIPHER_SUITES = {
         "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"
     };
 
     private final SSLContext server;
     private final SSLContext client;
-    private final boolean asksClient;
-    private final boolean choosesSuites;
+    private final boolean needsClientAuth;
+    private final boolean setsCipherSuites;
 
     private TlsContexts(
-            final SSLContext server, final SSLContext client, final boolean asksClient, final boolean choosesSuites) {
+            final SSLContext server,
+            final SSLContext client,
+            final boolean needsClientAuth,
+            final boolean setsCipherSuites) {
         this.server = server;
         this.client = client;
-        this.asksClient = asksClient;
-        this.choosesSuites = choosesSuites;
+        this.needsClientAuth = needsClientAuth;
+        this.setsCipherSuites = setsCipherSuites;
     }
 
-    /**
-     * The options that a transport over TLS has beside its own.
-     *
-     * @return an unmodifiable list.
-     */
+    /** Returns the options that a TLS transport adds to its own. */
     public static List<Option<?>> options() {
         return OPTIONS;
     }
 
-    /**
-     * Checks that the keys are usable or can be created, and that the provider works here.
-     *
-     * @param settings values for {@link #options()}.
-     * @return that it can run, or the first thing that is missing and what to do.
-     */
+    /** Checks that the keys are usable or can be created, and that the provider is available. */
     public static Availability availability(final Settings settings) {
         if (settings.get(PROVIDER) == TlsProvider.CONSCRYPT) {
             final Availability conscrypt = ConscryptProvider.availability();
@@ -85,26 +80,25 @@ public final class TlsContexts {
                 return conscrypt;
             }
         }
-        return KeyFolder.availability(settings);
+        return KeyDirectory.availability(settings);
     }
 
     /**
-     * Reads the keys, after creating them if they do not exist.
+     * Loads the keys, creating them first if necessary.
      *
-     * @param settings values for {@link #options()}.
-     * @return the contexts.
      * @throws TransportException if the keys cannot be created or used, or the provider is missing.
      */
     public static TlsContexts of(final Settings settings) {
-        final KeyFolder keys = KeyFolder.openOrCreate(settings);
+        final KeyDirectory keys = KeyDirectory.openOrCreate(settings);
         final boolean isMutual = settings.get(CLIENT_AUTH);
-        final KeyManager[] own = keys.keyManagers();
+        final KeyManager[] keyManagers = keys.keyManagers();
         try {
-            final TrustManager[] trust = {FolderTrust.of(keys.trusted())};
-            final Provider provider = settings.get(PROVIDER) == TlsProvider.CONSCRYPT ? ConscryptProvider.make() : null;
+            final TrustManager[] trustManagers = {KeyDirectoryTrustManager.of(keys.trustStore())};
+            final Provider provider =
+                    settings.get(PROVIDER) == TlsProvider.CONSCRYPT ? ConscryptProvider.create() : null;
             return new TlsContexts(
-                    withoutTickets(context(provider, own, trust)),
-                    context(provider, isMutual ? own : new KeyManager[0], trust),
+                    withoutTickets(newContext(provider, keyManagers, trustManagers)),
+                    newContext(provider, isMutual ? keyManagers : new KeyManager[0], trustManagers),
                     isMutual,
                     provider == null);
         } catch (final GeneralSecurityException e) {
@@ -113,125 +107,109 @@ public final class TlsContexts {
     }
 
     /**
-     * What a listening end uses that makes its own sockets or engines, such as an HTTP server's; to be used with
+     * Returns the context for a server that creates its own sockets or engines, such as an HTTP server. Use it with
      * {@link #serverParameters()}.
-     *
-     * @return the context.
      */
     public SSLContext serverContext() {
         return server;
     }
 
     /**
-     * What a connecting end uses that makes its own sockets or engines, such as an HTTP client; to be used with
-     * {@link #clientParameters()}. Its trust manager looks for the certificate and not for the host's name.
-     *
-     * @return the context.
+     * Returns the context for a client that creates its own sockets or engines, such as an HTTP client. Use it with
+     * {@link #clientParameters()}. Its trust manager does not verify host names.
      */
     public SSLContext clientContext() {
         return client;
     }
 
-    /**
-     * How a listening end speaks.
-     *
-     * @return a new copy: TLS 1.3 only, a certificate asked for if {@link #CLIENT_AUTH} says so.
-     */
+    /** Returns new server parameters: TLS 1.3 only, with client authentication if {@link #CLIENT_AUTH} is set. */
     public SSLParameters serverParameters() {
         final SSLParameters parameters = clientParameters();
         parameters.setUseCipherSuitesOrder(true);
-        if (asksClient) {
+        if (needsClientAuth) {
             parameters.setNeedClientAuth(true);
         }
         return parameters;
     }
 
-    /**
-     * How a connecting end speaks.
-     *
-     * @return a new copy: TLS 1.3 only.
-     */
+    /** Returns new client parameters: TLS 1.3 only. */
     public SSLParameters clientParameters() {
-        return new SSLParameters(choosesSuites ? SUITES.clone() : null, new String[] {PROTOCOL});
+        return new SSLParameters(setsCipherSuites ? CIPHER_SUITES.clone() : null, new String[] {PROTOCOL});
     }
 
     /**
-     * An engine for a connection.
+     * Creates an engine that has not started its handshake.
      *
-     * @param isAccepted whether the peer connected to us.
-     * @return a new engine that has not begun its handshake.
+     * @param isAccepted true for the server side.
      */
-    public SSLEngine engine(final boolean isAccepted) {
-        final SSLEngine engine = (isAccepted ? server : client).createSSLEngine();
-        engine.setUseClientMode(!isAccepted);
-        engine.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
-        return engine;
+    public SSLEngine newEngine(final boolean isAccepted) {
+        final SSLEngine newEngine = (isAccepted ? server : client).createSSLEngine();
+        newEngine.setUseClientMode(!isAccepted);
+        newEngine.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
+        return newEngine;
     }
 
     /**
-     * TLS over a socket. Does not block: the handshake is the caller's to start.
+     * Layers a TLS socket over a connected socket, and takes ownership of it. Does not start the handshake.
      *
-     * @param socket connected; owned by the returned socket, which closes it.
-     * @param isAccepted whether the peer connected to us.
-     * @return a new socket that has not begun its handshake.
-     * @throws IOException if the socket is not connected any more.
+     * @param isAccepted true for the server side.
+     * @throws IOException if the socket is no longer connected.
      */
-    public SSLSocket over(final Socket socket, final boolean isAccepted) throws IOException {
-        // Without a host and a port, under which a client would find the session of an earlier connection.
+    public SSLSocket newSocket(final Socket socket, final boolean isAccepted) throws IOException {
+        // Omit host and port, by which a client would look up a cached session.
         if ((isAccepted ? server : client).getSocketFactory().createSocket(socket, null, -1, true)
-                instanceof SSLSocket over) {
-            over.setUseClientMode(!isAccepted);
-            over.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
-            return over;
+                instanceof SSLSocket sslSocket) {
+            sslSocket.setUseClientMode(!isAccepted);
+            sslSocket.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
+            return sslSocket;
         }
         throw new IOException("the provider's sockets are not TLS sockets");
     }
 
-    /**
-     * Which buffers the provider works best on.
-     *
-     * @return true for buffers outside the heap, false for arrays.
-     */
+    /** Returns whether the provider performs better with direct buffers than with heap buffers. */
     public boolean prefersNativeMemory() {
-        return !choosesSuites;
+        return !setsCipherSuites;
     }
 
-    /** The JDK gives no ticket for a session that would outlive the seven days of the standard; Conscrypt takes none back. */
-    private static SSLContext withoutTickets(final SSLContext listening) {
-        listening.getServerSessionContext().setSessionTimeout(LONGEST_TICKET_SECONDS + 1);
-        return listening;
+    /**
+     * Disables resumption. The JDK issues no ticket if the session timeout exceeds the standard's seven days, and
+     * Conscrypt accepts none.
+     */
+    private static SSLContext withoutTickets(final SSLContext serverContext) {
+        serverContext.getServerSessionContext().setSessionTimeout(MAX_TICKET_LIFETIME_SECONDS + 1);
+        return serverContext;
     }
 
-    private static SSLContext context(
-            final @Nullable Provider provider, final KeyManager[] keys, final TrustManager[] trust)
+    private static SSLContext newContext(
+            final @Nullable Provider provider, final KeyManager[] keys, final TrustManager[] trustManagers)
             throws GeneralSecurityException {
         final SSLContext context =
                 provider == null ? SSLContext.getInstance(PROTOCOL) : SSLContext.getInstance(PROTOCOL, provider);
-        context.init(keys, trust, null);
+        context.init(keys, trustManagers, null);
         return context;
     }
 
-    /** The only class that names Conscrypt's: whoever does not ask for it never needs its jar. Stateless. */
+    /** Isolates all references to Conscrypt, so that its jar is needed only if it is selected. Stateless. */
     private static final class ConscryptProvider {
-        private static final String WHAT_TO_DO =
-                "put org.conscrypt:conscrypt-openjdk-uber on the class path, or leave provider=conscrypt away";
+        private static final String REMEDY =
+                "put org.conscrypt:conscrypt-openjdk-uber on the class path, or omit provider=conscrypt";
 
         private ConscryptProvider() {}
 
         static Availability availability() {
             try {
                 Conscrypt.checkAvailability();
-                return Availability.yes();
+                return Availability.available();
             } catch (final NoClassDefFoundError e) {
-                return Availability.no("Conscrypt is not here: " + WHAT_TO_DO);
+                return Availability.unavailable("Conscrypt is not installed: " + REMEDY);
             } catch (final LinkageError e) {
-                return Availability.no("Conscrypt has no native code for this system (" + e.getMessage()
-                        + "): leave provider=conscrypt away");
+                return Availability.unavailable("Conscrypt has no native code for this system (" + e.getMessage()
+                        + "): omit provider=conscrypt");
             }
         }
 
-        /** Made anew, and known to nobody but the contexts made with it. */
-        static Provider make() {
+        /** Creates a provider instance that is not registered globally. */
+        static Provider create() {
             final Availability availability = availability();
             if (!availability.isAvailable()) {
                 throw TransportException.badRequest(availability.reason());
@@ -240,11 +218,11 @@ public final class TlsContexts {
         }
     }
 
-    /** Whose TLS it is. */
+    /** A JSSE provider. */
     private enum TlsProvider {
-        /** The one of the running JDK. */
+        /** The running JDK's provider. */
         JDK,
-        /** Conscrypt, which is BoringSSL in native code; its jar has to be on the class path. */
+        /** Conscrypt, a native provider based on BoringSSL. Its jar must be on the class path. */
         CONSCRYPT
     }
 }

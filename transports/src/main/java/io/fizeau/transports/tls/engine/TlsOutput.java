@@ -2,7 +2,8 @@ package io.fizeau.transports.tls.engine;
 
 import io.fizeau.core.memory.BufferLease;
 import io.fizeau.core.memory.MemoryBudget;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.core.memory.MemoryBudgetExceededException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -15,45 +16,46 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
 /**
- * The half of a {@link TlsChannel} that seals: it keeps what the socket did not take of one write, and knows whether the engine has
- * something to tell the peer. Written to by one thread at a time; the driving thread may say meanwhile that a record is owed.
+ * The outbound half of a {@link TlsChannel}. It encrypts, buffers the remainder of a partial write, and tracks whether
+ * the engine has a control record to send. One thread writes at a time; the polling thread may concurrently request a
+ * wrap.
  */
 final class TlsOutput {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
     private final SocketChannel socket;
     private final SSLEngine engine;
-    private final ReentrantLock writing = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
 
-    // Under the lock for writing.
-    private ByteBuffer outgoing;
-    private final LeftOver unwritten = new LeftOver();
-    private final BufferLease sealing;
-    private final int longestRecordBytes;
-    private boolean isShut;
+    // Guarded by writeLock.
+    private ByteBuffer networkOut;
+    private final TlsSpillBuffer unwritten = new TlsSpillBuffer();
+    private final BufferLease privateBufferLease;
+    private final int maxRecordBytes;
+    private boolean isShutdown;
 
-    private final AtomicInteger askedBytes =
-            new AtomicInteger(); // added to by the driving thread, cleared under the lock
-    private volatile boolean hasUnwritten; // under the lock
-    private volatile boolean owesRecord; // by the driving thread, and under the lock
+    private final AtomicInteger unansweredBytes =
+            new AtomicInteger(); // incremented by the polling thread, cleared under the lock
+    private volatile boolean hasUnwritten; // writes guarded by writeLock
+    private volatile boolean needsWrap; // set by the polling thread, or under writeLock
 
-    TlsOutput(final SocketChannel socket, final SSLEngine engine, final ByteBuffer outgoing) {
+    TlsOutput(final SocketChannel socket, final SSLEngine engine, final ByteBuffer networkOut) {
         this.socket = socket;
         this.engine = engine;
-        this.outgoing = outgoing;
-        this.sealing = new BufferLease(MemoryBudget.ofProcess(outgoing.isDirect()), outgoing.isDirect());
-        this.longestRecordBytes = engine.getSession().getPacketBufferSize();
+        this.networkOut = networkOut;
+        this.privateBufferLease = new BufferLease(MemoryBudget.ofProcess(networkOut.isDirect()), networkOut.isDirect());
+        this.maxRecordBytes = engine.getSession().getPacketBufferSize();
     }
 
     /**
-     * The engine has something to tell the peer. By the driving thread.
+     * Records that the engine has a control record to send. Called by the polling thread.
      *
-     * @param bytes how long the record was in which the peer asked for it, or 0 if it did not ask.
-     * @return how long all were in which it asked since everything was last answered.
+     * @param bytes the length of the peer's record that requested it, or 0 if unsolicited.
+     * @return the total length of the peer's unanswered requests.
      */
-    int oweFor(final int bytes) {
-        final int asked = askedBytes.addAndGet(bytes);
-        owesRecord = true;
-        return asked;
+    int requestWrap(final int bytes) {
+        final int totalBytes = unansweredBytes.addAndGet(bytes);
+        needsWrap = true;
+        return totalBytes;
     }
 
     boolean hasUnwritten() {
@@ -61,82 +63,82 @@ final class TlsOutput {
     }
 
     boolean wantsWrite() {
-        return hasUnwritten || owesRecord;
+        return hasUnwritten || needsWrap;
     }
 
-    /** Takes another buffer to seal in, which it shares with no channel that another thread writes to. */
-    void sealsAlone() {
-        writing.lock();
+    /** Switches from the node's shared output buffer to a private one, so that other threads can write. */
+    void usePrivateBuffer() {
+        writeLock.lock();
         try {
-            outgoing = sealing.take(outgoing.capacity());
+            networkOut = privateBufferLease.acquire(networkOut.capacity());
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** As {@link TlsChannel#write} does. */
+    /** Implements {@link TlsChannel#write}. */
     int write(final ByteBuffer source) throws IOException {
-        writing.lock();
+        writeLock.lock();
         try {
-            if (hasUnwritten && !writeOut(unwritten.bytes())) {
+            if (hasUnwritten && !writeToSocket(unwritten.bytes())) {
                 return 0;
             }
             final int start = source.position();
             do {
-                seal(source);
-                if (!writeOut(outgoing.flip())) {
-                    unwritten.keep(outgoing);
+                encrypt(source);
+                if (!writeToSocket(networkOut.flip())) {
+                    unwritten.store(networkOut);
                     break;
                 }
-                unwritten.rest();
+                unwritten.releaseIfIdle();
             } while (source.hasRemaining());
             return source.position() - start;
-        } catch (final MemoryBudget.ExceededException e) {
-            throw PeerRefusedException.ofMemory(e);
+        } catch (final MemoryBudgetExceededException e) {
+            throw PeerRejectedException.memoryBudgetExceeded(e);
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** Says the orderly end behind all that was written, and no record after it. */
+    /** Sends close_notify as the last record. */
     void shutdown() throws IOException {
-        writing.lock();
+        writeLock.lock();
         try {
             engine.closeOutbound();
-            owesRecord = false;
-            outgoing.clear();
-            wrap(NOTHING);
-            isShut = true;
-            if (!writeOut(outgoing.flip())) {
-                unwritten.keep(outgoing);
+            needsWrap = false;
+            networkOut.clear();
+            wrap(EMPTY_BUFFER);
+            isShutdown = true;
+            if (!writeToSocket(networkOut.flip())) {
+                unwritten.store(networkOut);
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** Fills the buffer with records: the bytes given, and what the engine has to tell its peer. */
-    private void seal(final ByteBuffer source) throws IOException {
-        outgoing.clear();
-        if (isShut) {
-            owesRecord = false;
+    /** Fills the output buffer with records of application data and pending control messages. */
+    private void encrypt(final ByteBuffer source) throws IOException {
+        networkOut.clear();
+        if (isShutdown) {
+            needsWrap = false;
         }
-        while (outgoing.remaining() >= longestRecordBytes && (source.hasRemaining() || owesRecord)) {
+        while (networkOut.remaining() >= maxRecordBytes && (source.hasRemaining() || needsWrap)) {
             final int before = source.remaining();
-            final boolean wasOwed = owesRecord;
-            if (wasOwed) {
-                // Before the call: what the driving thread finds owed during it stays owed.
-                owesRecord = false;
+            final boolean wasWrapNeeded = needsWrap;
+            if (wasWrapNeeded) {
+                // Clear before wrapping, so that a concurrent request is not lost.
+                needsWrap = false;
             }
             final SSLEngineResult result = wrap(source);
             if (result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-                owesRecord = true;
-            } else if (wasOwed) {
-                askedBytes.set(0);
+                needsWrap = true;
+            } else if (wasWrapNeeded) {
+                unansweredBytes.set(0);
             }
             if (source.remaining() == before) {
                 if (result.getStatus() == Status.CLOSED) {
-                    throw new IOException("TLS takes no more bytes");
+                    throw new IOException("the TLS output is closed");
                 }
                 if (result.bytesProduced() == 0) {
                     return;
@@ -145,112 +147,49 @@ final class TlsOutput {
         }
     }
 
-    /** An engine that throws has stumbled over what the peer sent: nothing that the socket says. */
-    private SSLEngineResult wrap(final ByteBuffer source) throws PeerRefusedException {
+    /** Wraps once. An engine exception is caused by peer input, not by the socket, so it rejects the peer. */
+    private SSLEngineResult wrap(final ByteBuffer source) throws PeerRejectedException {
         try {
-            return engine.wrap(source, outgoing);
+            return engine.wrap(source, networkOut);
         } catch (final SSLException | RuntimeException e) {
-            throw TlsChannel.refused(e);
+            throw TlsChannel.toRejection(e);
         }
     }
 
-    /** Gives back the memory of a connection that has ended. By any thread. */
+    /** Releases the buffers of a closed connection. Thread-safe. */
     void close() {
         unwritten.close();
-        sealing.close();
+        privateBufferLease.close();
     }
 
-    private boolean writeOut(final ByteBuffer sealed) throws IOException {
-        if (sealed.hasRemaining()) {
-            socket.write(sealed);
+    private boolean writeToSocket(final ByteBuffer records) throws IOException {
+        if (records.hasRemaining()) {
+            socket.write(records);
         }
-        hasUnwritten = sealed.hasRemaining();
+        hasUnwritten = records.hasRemaining();
         return !hasUnwritten;
     }
 
     /**
-     * One attempt at an alert that waits, or else the orderly end; not if it would come in the middle of a record. Whoever writes at
-     * this moment is not waited for: the peer sees the end of the stream all the same.
+     * Makes one attempt to send a pending alert or close_notify. Skips it after a partially written record or during a
+     * concurrent write; the peer still sees end of stream.
      */
-    void sayGoodbye() {
-        if (!writing.tryLock()) {
+    void trySendCloseNotify() {
+        if (!writeLock.tryLock()) {
             return;
         }
         try {
             engine.closeOutbound();
-            final ByteBuffer goodbye = ByteBuffer.allocate(longestRecordBytes);
-            engine.wrap(NOTHING, goodbye);
-            if (!hasUnwritten && goodbye.flip().hasRemaining()) {
-                socket.write(goodbye);
+            final ByteBuffer alert = ByteBuffer.allocate(maxRecordBytes);
+            engine.wrap(EMPTY_BUFFER, alert);
+            if (!hasUnwritten && alert.flip().hasRemaining()) {
+                socket.write(alert);
             }
             engine.closeInbound();
         } catch (final IOException | RuntimeException e) {
-            hasUnwritten = true; // the peer is gone, or has not said its own goodbye: there is nobody to tell
+            hasUnwritten = true; // the peer is gone or has not sent its own close_notify
         } finally {
-            writing.unlock();
-        }
-    }
-
-    /**
-     * Bytes that wait for their turn; it holds no memory until there are some for the first time, and counts it in the budget of this process.
-     * Not thread-safe, but for {@link #close()}.
-     */
-    static final class LeftOver {
-        private static final ByteBuffer NONE = ByteBuffer.allocate(0);
-
-        private final BufferLease lease = new BufferLease(MemoryBudget.ofProcess(false), false);
-        private ByteBuffer bytes = NONE;
-
-        boolean isEmpty() {
-            return !bytes.hasRemaining();
-        }
-
-        /** What waits; whoever takes some moves its position. */
-        ByteBuffer bytes() {
-            return bytes;
-        }
-
-        /**
-         * Puts all of a buffer here, where nothing waits; it never holds more than the longest of them had room for. Throws a
-         * {@link MemoryBudget.ExceededException} if there is no memory for it.
-         */
-        void keep(final ByteBuffer source) {
-            final int count = source.remaining();
-            if (count == 0) {
-                return;
-            }
-            if (bytes.capacity() < count) {
-                final ByteBuffer longer = lease.take(Math.min(Integer.highestOneBit(count) << 1, source.capacity()));
-                lease.giveBack(bytes);
-                bytes = longer;
-            }
-            bytes.clear().put(source).flip();
-        }
-
-        /** Lets others have the memory if nothing waits and memory is scarce. */
-        void rest() {
-            if (isEmpty() && lease.isWorthSparing(bytes.capacity())) {
-                final ByteBuffer unused = bytes;
-                bytes = NONE;
-                lease.keepSpare(unused);
-            }
-        }
-
-        /** Gives back what the budget has counted: the connection has ended. By any thread. */
-        void close() {
-            lease.close();
-        }
-
-        /** Moves as much of it as fits. */
-        int moveTo(final ByteBuffer target) {
-            final int count = Math.min(bytes.remaining(), target.remaining());
-            if (count > 0) {
-                target.put(target.position(), bytes, bytes.position(), count);
-                target.position(target.position() + count);
-                bytes.position(bytes.position() + count);
-                rest();
-            }
-            return count;
+            writeLock.unlock();
         }
     }
 }

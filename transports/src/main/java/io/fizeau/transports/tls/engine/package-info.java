@@ -1,4 +1,4 @@
-/** TLS for sockets of the NIO loop and for HTTP: contexts from a folder of keys, and an engine on a socket. */
+/** TLS support for the NIO and HTTP transports: contexts built from a key directory, and an SSLEngine channel. */
 @NullMarked
 package io.fizeau.transports.tls.engine;
 

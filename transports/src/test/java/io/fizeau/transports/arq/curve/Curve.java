@@ -6,64 +6,63 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Formulas and measurements at some losses.
+ * Model and measured values at several loss rates.
  *
- * @param name of its files.
- * @param title what it shows.
- * @param yName what is measured, with its unit.
- * @param yMax the top of the chart.
- * @param decades of the chart's y axis where that is logarithmic, else 0.
- * @param digits behind the point.
- * @param columns what is in it, beside the loss.
- * @param rows the loss and a value for each column.
+ * @param name the base name of its files.
+ * @param title the chart title.
+ * @param yLabel the y-axis label, with unit.
+ * @param yMax the upper bound of the y axis.
+ * @param decades the span of a logarithmic y axis, or 0 for a linear one.
+ * @param digits the number of decimal places.
+ * @param columns the columns after the loss rate.
+ * @param rows the loss rate and one value per column.
  */
 record Curve(
         String name,
         String title,
-        String yName,
+        String yLabel,
         double yMax,
         int decades,
         int digits,
-        List<Column> columns,
+        List<CurveColumn> columns,
         List<double[]> rows) {
-    /** What a column holds. */
-    enum Kind {
-        /** The link's, not drawn. */
+    /** The type of data in a column. */
+    enum CurveColumnKind {
+        /** Link statistics, not plotted. */
         NOTE,
-        THEORY,
-        /** A machine as in the textbook, without packets. */
+        MODEL,
+        /** A simulation of the idealized textbook protocol. */
         IDEAL,
         MEASURED
     }
 
-    /** A column. */
-    record Column(String name, Kind kind) {}
+    record CurveColumn(String name, CurveColumnKind kind) {}
 
-    /** A curve without rows. */
+    /** Creates an empty curve. */
     static Curve of(
             final String name,
             final String title,
-            final String yName,
+            final String yLabel,
             final double yMax,
             final int digits,
-            final Column... columns) {
-        return new Curve(name, title, yName, yMax, 0, digits, List.of(columns), new ArrayList<>());
+            final CurveColumn... columns) {
+        return new Curve(name, title, yLabel, yMax, 0, digits, List.of(columns), new ArrayList<>());
     }
 
     Curve logarithmic(final int newDecades) {
-        return new Curve(name, title, yName, yMax, newDecades, digits, columns, rows);
+        return new Curve(name, title, yLabel, yMax, newDecades, digits, columns, rows);
     }
 
     void add(final double... row) {
         if (row.length != columns.size() + 1) {
-            throw new IllegalArgumentException(name + " has " + columns.size() + " columns beside the loss");
+            throw new IllegalArgumentException(name + " has " + columns.size() + " columns after the loss rate");
         }
         rows.add(row);
     }
 
-    /** A value, by the name of its column, at a loss. */
+    /** Returns the value of the named column at the given loss rate. */
     double at(final String column, final double loss) {
-        final List<String> names = columns.stream().map(Column::name).toList();
+        final List<String> names = columns.stream().map(CurveColumn::name).toList();
         return Arrays.stream(rows.toArray(double[][]::new))
                 .filter(row -> row[0] == loss)
                 .findFirst()
@@ -77,7 +76,7 @@ record Curve(
         for (final double[] row : rows) {
             text.append(String.format(Locale.ROOT, "%.3f", row[0]));
             for (int i = 1; i < row.length; i++) {
-                final int places = columns.get(i - 1).kind() == Kind.NOTE ? 4 : digits;
+                final int places = columns.get(i - 1).kind() == CurveColumnKind.NOTE ? 4 : digits;
                 text.append(String.format(Locale.ROOT, ",%." + places + "f", row[i]));
             }
             text.append('\n');

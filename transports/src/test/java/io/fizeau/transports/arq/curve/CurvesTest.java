@@ -8,27 +8,27 @@ import io.fizeau.transports.link.theory.ArqEfficiency;
 import org.junit.jupiter.api.Test;
 
 /**
- * The curves of docs/reliability.md. Each is measured anew and must be what the committed files and the page say, exactly: all of it follows
- * from seeds. With {@code -Dfizeau.curves=docs/reliability} the files are written instead.
+ * Measures the curves of docs/reliability.md and checks that they match the committed files and tables exactly; the
+ * runs are seeded. With {@code -Dfizeau.curves=docs/reliability} it regenerates the files instead.
  */
 final class CurvesTest {
     private static Curve check(final Curve curve) {
-        Page.file(curve.name() + ".csv", curve.csv());
-        Page.file(curve.name() + ".svg", Chart.svg(curve));
-        Page.table(curve.name(), curve.csv());
+        ReliabilityDoc.checkFile(curve.name() + ".csv", curve.csv());
+        ReliabilityDoc.checkFile(curve.name() + ".svg", CurveChart.svg(curve));
+        ReliabilityDoc.checkTable(curve.name(), curve.csv());
         return curve;
     }
 
     private static void assertNear(
-            final Curve curve, final String theory, final String measured, final double loss, final double tolerance) {
-        final double expected = curve.at(theory, loss);
+            final Curve curve, final String model, final String measured, final double loss, final double tolerance) {
+        final double expected = curve.at(model, loss);
         final double actual = curve.at(measured, loss);
         assertEquals(expected, actual, tolerance * expected, () -> curve.name() + " at a loss of " + loss);
     }
 
     private static void assertBelow(
-            final Curve curve, final String theory, final String measured, final double loss, final double factor) {
-        final double expected = curve.at(theory, loss);
+            final Curve curve, final String model, final String measured, final double loss, final double factor) {
+        final double expected = curve.at(model, loss);
         final double actual = curve.at(measured, loss);
         assertTrue(
                 actual < factor * expected,
@@ -37,37 +37,37 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureStopAndWait() {
-        final Curve curve = check(Efficiencies.stopAndWait());
-        for (final double p : Efficiencies.LOSSES) {
-            assertNear(curve, "with doubled time-outs", Efficiencies.MEASURED, p, .02);
+        final Curve curve = check(EfficiencyCurves.stopAndWait());
+        for (final double p : EfficiencyCurves.LOSSES) {
+            assertNear(curve, "with doubled time-outs", EfficiencyCurves.MEASURED, p, .02);
             assertNear(curve, "with acks lost and doubled time-outs", "measured with acks lost", p, .04);
         }
     }
 
     @Test
     void shouldMeasureGoBackN() {
-        final Curve curve = check(Efficiencies.goBackN());
+        final Curve curve = check(EfficiencyCurves.goBackN());
         for (final double p : new double[] {.001, .002, .005, .01, .02, .05, .1}) {
-            assertNear(curve, "m = 2+2a and doubled time-outs", Efficiencies.MEASURED, p, .02);
+            assertNear(curve, "m = 2+2a and doubled time-outs", EfficiencyCurves.MEASURED, p, .02);
         }
     }
 
     @Test
-    void shouldRepeatOneFrameMoreThanTheTextbook() {
+    void shouldRetransmitOneFrameMoreThanTextbook() {
         for (final int a : new int[] {1, 5, 10}) {
-            final double frames = Frames.costOfALoss(new GoBackN(Efficiencies.TIMEOUTS), 64, a);
-            assertEquals(ArqEfficiency.timerRepeats(a), frames, 1e-9);
+            final double frames = TextbookLink.framesPerLoss(new GoBackN(EfficiencyCurves.TIMEOUTS), 64, a);
+            assertEquals(ArqEfficiency.timerRetransmissions(a), frames, 1e-9);
         }
     }
 
     @Test
     void shouldMeasureSelectiveRepeat() {
-        final Curve curve = check(Efficiencies.selective());
-        for (final double p : Efficiencies.LOSSES) {
+        final Curve curve = check(EfficiencyCurves.selective());
+        for (final double p : EfficiencyCurves.LOSSES) {
             assertNear(curve, "1-p", "measured W = 128", p, .02);
             assertNear(curve, "ideal machine W = 32", "measured W = 32", p, .15);
             assertEquals(
-                    IdealSelectiveRepeat.efficiency(64, 32, p, 10 * Frames.PIECES),
+                    IdealSelectiveRepeat.efficiency(64, 32, p, 10 * TextbookLink.SEGMENTS),
                     curve.at("measured W = 64", p),
                     .05,
                     () -> "W = 64 at a loss of " + p);
@@ -75,20 +75,20 @@ final class CurvesTest {
     }
 
     @Test
-    void shouldFindTheValueOfTheTextbooksMachine() {
+    void shouldMatchKnownEfficiencyOfIdealSelectiveRepeat() {
         assertEquals(.554, IdealSelectiveRepeat.efficiency(22, 21, .1, 200_000), .006);
         assertEquals(.9, IdealSelectiveRepeat.efficiency(84, 21, .1, 200_000), .006);
     }
 
     @Test
     void shouldMeasureNegativeAcknowledgement() {
-        final Curve curve = check(Efficiencies.nak());
+        final Curve curve = check(EfficiencyCurves.nak());
         for (final double p : new double[] {.001, .01, .02, .05, .1}) {
             assertNear(curve, "1-p", "measured W = 256", p, .04);
         }
-        for (final double p : Efficiencies.LOSSES) {
-            // The report that lets the sender go on may lag by a quarter of the window.
-            final double ideal = IdealSelectiveRepeat.efficiency(64 * 3 / 4, 32, p, 10 * Frames.PIECES);
+        for (final double p : EfficiencyCurves.LOSSES) {
+            // The status that advances the send window may lag by a quarter of the window.
+            final double ideal = IdealSelectiveRepeat.efficiency(64 * 3 / 4, 32, p, 10 * TextbookLink.SEGMENTS);
             final double measured = curve.at("measured W = 64", p);
             assertTrue(measured >= .95 * ideal, () -> measured + " at a loss of " + p + ", ideal " + ideal);
         }
@@ -96,16 +96,16 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureForwardErrorCorrection() {
-        final Curve curve = check(Efficiencies.fec());
-        for (final double p : Efficiencies.LOSSES) {
+        final Curve curve = check(EfficiencyCurves.fec());
+        for (final double p : EfficiencyCurves.LOSSES) {
             assertNear(curve, "formula m = 1", "measured m = 1", p, .03);
             assertNear(curve, "formula m = 2", "measured m = 2", p, .03);
         }
     }
 
     @Test
-    void shouldMeasureWhatRedundancyLeaves() {
-        final Curve curve = check(Recoveries.residual());
+    void shouldMeasureResidualLossAfterFec() {
+        final Curve curve = check(RecoveryCurves.residual());
         for (final double p : new double[] {.02, .05, .1, .2}) {
             assertNear(curve, "m = 1", "measured m = 1", p, .1);
         }
@@ -115,11 +115,10 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureRecovery() {
-        final Curve curve = check(Recoveries.latency());
-        for (final double p : Efficiencies.LOSSES) {
-            // Of the repairs, a share of p is lost as well; selective needs one more round trip and three gaps, nak a
-            // time-out that
-            // doubles.
+        final Curve curve = check(RecoveryCurves.latency());
+        for (final double p : EfficiencyCurves.LOSSES) {
+            // A fraction p of the retransmissions is lost too. Selective repeat then needs another RTT and three send
+            // intervals; NAK needs a timeout with exponential backoff.
             final double selectiveMs = curve.at("SACK: 1.5 RTT + 3 gaps", p) + p / (1 - p) * 21.5;
             assertEquals(selectiveMs, curve.at("measured selective", p), .02 * selectiveMs, "selective at " + p);
             final double nakMs = curve.at("NAK: 1.5 RTT + gap", p) + p / (1 - 2 * p) * 21;
@@ -133,7 +132,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureCongestionControl() {
-        final Curve curve = check(Throughputs.curve());
+        final Curve curve = check(ThroughputCurves.curve());
         for (final double p : new double[] {.005, .01, .02}) {
             assertNear(curve, "Mathis", "measured newreno", p, .25);
         }
@@ -144,17 +143,17 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureLostAcknowledgements() {
-        final String csv = HardLinks.lostAcknowledgements();
-        Page.file("lost-acknowledgements.csv", csv);
-        Page.table("lost-acknowledgements", csv);
+        final String csv = AdverseLinks.lostAcknowledgements();
+        ReliabilityDoc.checkFile("lost-acknowledgements.csv", csv);
+        ReliabilityDoc.checkTable("lost-acknowledgements", csv);
         csv.lines().skip(1).forEach(line -> assertTrue(line.endsWith(",0.0 %,0.0 %,0.0 %"), line));
     }
 
     @Test
     void shouldMeasureAShortQueue() {
-        final String csv = HardLinks.shortQueue();
-        Page.file("short-queue.csv", csv);
-        Page.table("short-queue", csv);
+        final String csv = AdverseLinks.shortQueue();
+        ReliabilityDoc.checkFile("short-queue.csv", csv);
+        ReliabilityDoc.checkTable("short-queue", csv);
         final String selective = csv.lines()
                 .filter(line -> line.startsWith("selective"))
                 .findFirst()
@@ -164,14 +163,14 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureSingleLosses() {
-        final String csv = SingleLosses.csv();
-        Page.file("single-loss.csv", csv);
-        Page.table("single-loss", csv);
+        final String csv = SingleLossTable.csv();
+        ReliabilityDoc.checkFile("single-loss.csv", csv);
+        ReliabilityDoc.checkTable("single-loss", csv);
         csv.lines().skip(1).map(line -> line.split(",")).forEach(cells -> {
             final double formula = Double.parseDouble(cells[3]);
             final double measured = Double.parseDouble(cells[4]);
             final boolean isBound = cells[0].startsWith("fec");
-            // The delay of acknowledgements, 0.25 ms, may come on top.
+            // The ACK delay may add 0.25 ms.
             assertTrue(
                     isBound ? measured <= formula : measured >= formula && measured <= formula + .25,
                     () -> String.join(" ", cells));

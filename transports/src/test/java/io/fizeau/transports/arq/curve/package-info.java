@@ -1,6 +1,6 @@
 /**
- * The real machines over an ideal link in virtual time, and what theory says of them: the curves of docs/reliability.md, written and
- * compared by {@link io.fizeau.transports.arq.curve.CurvesTest}.
+ * Compares the protocols with analytical models on an ideal link in virtual time.
+ * {@link io.fizeau.transports.arq.curve.CurvesTest} checks and generates the curves of docs/reliability.md.
  */
 @NullMarked
 package io.fizeau.transports.arq.curve;

@@ -1,4 +1,4 @@
-/** How fast a busy flow is, and how flows share a bottleneck, in virtual time. */
+/** Throughput of a saturated flow and fairness at a shared bottleneck, in virtual time. */
 @NullMarked
 package io.fizeau.transports.arq.flow;
 

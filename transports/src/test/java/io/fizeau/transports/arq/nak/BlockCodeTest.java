@@ -16,15 +16,15 @@ final class BlockCodeTest {
     private static final int MAX_BYTES = 45;
 
     @Test
-    void shouldHaveOnesAloneInTheFirstRow() {
+    void shouldHaveAllOnesInFirstRow() {
         final BlockCode code = new BlockCode(254, 1);
         for (int index = 0; index < 254; index++) {
-            assertThat(code.factor(0, index)).isEqualTo(1);
+            assertThat(code.coefficient(0, index)).isEqualTo(1);
         }
     }
 
     @Test
-    void shouldHaveInvertibleSquaresAlone() {
+    void shouldHaveOnlyInvertibleSquareSubmatrices() {
         final int data = 8;
         final int repair = 5;
         final BlockCode code = new BlockCode(data, repair);
@@ -43,7 +43,7 @@ final class BlockCodeTest {
     }
 
     @Test
-    void shouldCodeAsTheFormulaSaysWithSlowMultiplication() {
+    void shouldMatchReferenceEncoding() {
         final Block block = new Block(7, 4, 7, new Random(11));
         for (int row = 0; row < 4; row++) {
             for (int at = 0; at < block.codedLength; at++) {
@@ -59,7 +59,7 @@ final class BlockCodeTest {
     }
 
     @Test
-    void shouldRecoverFromEveryPatternOfLossOfSmallBlocksAndSayWhenItCannot() {
+    void shouldRecoverOrReportFailureForEveryLossPatternOfSmallBlocks() {
         final Random random = new Random(3);
         for (int maxData = 1; maxData <= 6; maxData++) {
             for (int maxRepair = 0; maxRepair <= 3; maxRepair++) {
@@ -80,8 +80,7 @@ final class BlockCodeTest {
 
     @ParameterizedTest
     @CsvSource({"32, 8, 32", "32, 8, 19", "200, 55, 200", "1, 254, 1", "127, 128, 127"})
-    void shouldRecoverLargeBlocksFromAsManyDatagramsAsThereAreData(
-            final int maxData, final int maxRepair, final int count) {
+    void shouldRecoverLargeBlocksFromAnyKDatagrams(final int maxData, final int maxRepair, final int count) {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
         for (int round = 0; round < 30; round++) {
@@ -95,12 +94,12 @@ final class BlockCodeTest {
             }
             assertThat(block.recoverAndCheck())
                     .as("seed %d, round %d", seed, round)
-                    .isEqualTo(round % 5 != 0 || block.isDataWhole());
+                    .isEqualTo(round % 5 != 0 || block.isDataComplete());
         }
     }
 
     @Test
-    void shouldChangeNothingIfTheRepairIsOfAnotherLengthThanTheBlock() {
+    void shouldChangeNothingIfRepairLengthIsInconsistent() {
         final Random random = new Random(5);
         final Block differing = new Block(4, 2, 4, random);
         differing.lose(0, random);
@@ -122,7 +121,7 @@ final class BlockCodeTest {
     }
 
     @Test
-    void shouldTellTheLengthOrThatItDoesNotFit() {
+    void shouldReadLengthOrReportOverflow() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[4]);
         BlockCode.putLength(buffer, 1, 65_535);
 
@@ -133,17 +132,17 @@ final class BlockCodeTest {
 
     @ParameterizedTest
     @CsvSource({"0, 1", "1, -1", "255, 1", "128, 128", "2147483647, 2147483647"})
-    void shouldRefuseSizesOutOfRange(final int maxData, final int maxRepair) {
+    void shouldRejectSizesOutOfRange(final int maxData, final int maxRepair) {
         assertThatThrownBy(() -> new BlockCode(maxData, maxRepair)).isInstanceOf(TransportException.class);
     }
 
     /**
-     * Blocks are independent, so the mean of the share lost is normal around the formula's: 5 standard errors, taken from the sample, are
-     * left by chance once in some million seeds; the seed is fixed.
+     * Blocks are independent, so the mean residual loss is normally distributed around the model. A deviation of 5
+     * standard errors occurs for about one seed in millions, and the seed is fixed.
      */
     @ParameterizedTest
     @CsvSource({"10, 2, 0.05", "8, 1, 0.02", "16, 4, 0.15"})
-    void shouldLeaveTheLossThatTheFormulaSays(final int data, final int repair, final double loss) {
+    void shouldMatchResidualLossModel(final int data, final int repair, final double loss) {
         final Random random = new Random(17);
         final int blocks = 40_000;
         final Block block = new Block(data, repair, data, random);
@@ -161,9 +160,9 @@ final class BlockCodeTest {
             for (int index = 0; index < data; index++) {
                 lost += block.lengths[index] == BlockCode.MISSING ? 1 : 0;
             }
-            final double share = (double) lost / data;
-            sum += share;
-            squares += share * share;
+            final double fraction = (double) lost / data;
+            sum += fraction;
+            squares += fraction * fraction;
         }
         final double mean = sum / blocks;
         final double standardError = Math.sqrt((squares / blocks - mean * mean) / blocks);
@@ -178,7 +177,7 @@ final class BlockCodeTest {
         return quotient;
     }
 
-    /** By expansion along the first row, with slow multiplication; signs do not matter, as minus is plus. */
+    /** Computes the determinant by Laplace expansion. Signs do not matter in GF(2^8). */
     private static int determinant(final BlockCode code, final int rows, final int columns) {
         if (rows == 0) {
             return 1;
@@ -188,7 +187,7 @@ final class BlockCodeTest {
         for (int left = columns; left != 0; left &= left - 1) {
             final int column = Integer.numberOfTrailingZeros(left);
             sum ^= GaloisFieldTest.slowProduct(
-                    code.factor(row, column), determinant(code, rows & ~(1 << row), columns & ~(1 << column)));
+                    code.coefficient(row, column), determinant(code, rows & ~(1 << row), columns & ~(1 << column)));
         }
         return sum;
     }
@@ -259,7 +258,7 @@ final class BlockCodeTest {
             buffer.putBytes(0, sentBytes);
         }
 
-        boolean isDataWhole() {
+        boolean isDataComplete() {
             return count(0, dataCount) == dataCount;
         }
 
@@ -270,8 +269,8 @@ final class BlockCodeTest {
         boolean recoverAndCheck() {
             final byte[] before = bytes.clone();
             final int[] lengthsBefore = lengths.clone();
-            final int come = count(0, dataCount) + count(maxData, lengths.length);
-            final boolean isPossible = isDataWhole() || come >= dataCount;
+            final int receivedCount = count(0, dataCount) + count(maxData, lengths.length);
+            final boolean isPossible = isDataComplete() || receivedCount >= dataCount;
 
             assertThat(recover()).isEqualTo(isPossible);
 

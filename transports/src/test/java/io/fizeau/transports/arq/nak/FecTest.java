@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.arq.ends.TwoEnds;
-import io.fizeau.transports.arq.ends.TwoEnds.Happening;
-import io.fizeau.transports.arq.nak.ForwardErrorCorrection.FecOptions;
-import io.fizeau.transports.arq.nak.ForwardErrorCorrection.FecWire;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
-import io.fizeau.transports.datagram.session.Wire;
+import io.fizeau.transports.arq.ends.EndpointPair;
+import io.fizeau.transports.arq.ends.EndpointPair.TraceRecord;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,359 +19,366 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FecTest {
-    private static final byte DATA = Wire.FIRST_OF_MECHANISM;
+    private static final byte DATA = DatagramHeaderCodec.MIN_PROTOCOL_TYPE;
     private static final long MICROSECOND = 1_000;
-    private static final long MILLISECOND = 1_000_000;
-    private static final long ONE_WAY = 20 * MILLISECOND;
-    private static final long ROUND_TRIP = 2 * ONE_WAY;
-    private static final long GAP = 100 * MICROSECOND;
+    private static final long MILLISECOND_NS = 1_000_000;
+    private static final long ONE_WAY_NS = 20 * MILLISECOND_NS;
+    private static final long RTT_NS = 2 * ONE_WAY_NS;
+    private static final long SEND_INTERVAL_NS = 100 * MICROSECOND;
     private static final String DELAY = "delay=20ms";
     private static final int WINDOW = 64;
     private static final int NEAR_WRAP = -3;
 
-    private static TwoEnds ends(final String impairment, final int pieces, final int repairs, final long blockDelayNs) {
-        final FecOptions options = FecOptions.defaults().withBlocks(pieces, repairs, blockDelayNs);
-        return new TwoEnds(new ForwardErrorCorrection(options), WINDOW, false, impairment, NEAR_WRAP).connected();
+    private static EndpointPair pair(
+            final String impairment, final int segments, final int repairs, final long blockDelayNs) {
+        final FecOptions options = FecOptions.defaults().withBlocks(segments, repairs, blockDelayNs);
+        return new EndpointPair(new ForwardErrorCorrection(options), WINDOW, false, impairment, NEAR_WRAP).connect();
     }
 
-    private static TwoEnds ends(final String impairment) {
-        return ends(impairment, 8, 1, MILLISECOND);
+    private static EndpointPair pair(final String impairment) {
+        return pair(impairment, 8, 1, MILLISECOND_NS);
     }
 
-    /** Loses the datagrams of the client with these indices, counted from now on, pieces and repairs alike. */
-    private static void lose(final TwoEnds ends, final Integer... indices) {
+    /** Drops the client's datagrams (data or repair) with the given indices, counted from now. */
+    private static void drop(final EndpointPair pair, final Integer... indices) {
         final int[] index = {0};
-        ends.watch((from, type, buffer) ->
-                from != ends.client() || !Arrays.asList(indices).contains(index[0]++));
+        pair.setFilter((from, type, buffer) ->
+                from != pair.client() || !Arrays.asList(indices).contains(index[0]++));
     }
 
-    private static void assertIntact(final TwoEnds ends) {
-        assertThat(ends.server().received())
-                .containsExactlyElementsOf(ends.client().sent());
-        assertThat(ends.client().received())
-                .containsExactlyElementsOf(ends.server().sent());
+    private static void assertIntact(final EndpointPair pair) {
+        assertThat(pair.server().received())
+                .containsExactlyElementsOf(pair.client().sent());
+        assertThat(pair.client().received())
+                .containsExactlyElementsOf(pair.server().sent());
     }
 
-    private static void assertNothingAskedFor(final TwoEnds ends) {
-        assertThat(ends.server().tools().arqCounters().requestsSent).isZero();
-        assertThat(ends.client().tools().arqCounters().resent).isZero();
+    private static void assertNoNaks(final EndpointPair pair) {
+        assertThat(pair.server().tools().arqCounters().naksSent).isZero();
+        assertThat(pair.client().tools().arqCounters().retransmitted).isZero();
     }
 
-    private static void sendEach(final TwoEnds ends, final int count, final long gapNs) {
+    private static void sendEach(final EndpointPair pair, final int count, final long intervalNs) {
         for (int i = 0; i < count; i++) {
-            assertThat(ends.send(ends.client(), 100 + i)).isEqualTo(SendStatus.ACCEPTED);
-            ends.forNs(gapNs);
+            assertThat(pair.send(pair.client(), 100 + i)).isEqualTo(SendStatus.ACCEPTED);
+            pair.runFor(intervalNs);
         }
     }
 
     @Test
-    void shouldSendNothingTwiceWhereNothingIsLost() {
-        final TwoEnds ends = ends("delay=20ms:jitter=2ms:rate=20mbit:queue=1m");
+    void shouldNotRetransmitWithoutLoss() {
+        final EndpointPair pair = pair("delay=20ms:jitter=2ms:rate=20mbit:queue=1m");
 
-        ends.sendAll(ends.client(), 400, 100);
-        ends.sendAll(ends.server(), 16, 5_000);
-        ends.untilQuiet();
+        pair.sendAll(pair.client(), 400, 100);
+        pair.sendAll(pair.server(), 16, 5_000);
+        pair.runUntilDrained();
 
-        assertIntact(ends);
-        for (final TwoEnds.End end : List.of(ends.client(), ends.server())) {
-            assertThat(end.tools().arqCounters().resent).isZero();
-            assertThat(end.tools().arqCounters().requestsSent).isZero();
-            assertThat(end.tools().arqCounters().restored).isZero();
+        assertIntact(pair);
+        for (final EndpointPair.TestEndpoint end : List.of(pair.client(), pair.server())) {
+            assertThat(end.tools().arqCounters().retransmitted).isZero();
+            assertThat(end.tools().arqCounters().naksSent).isZero();
+            assertThat(end.tools().arqCounters().recovered).isZero();
             assertThat(end.tools().arqCounters().duplicate).isZero();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"8,1,48,6", "8,1,49,7", "8,2,48,12", "5,3,11,9", "1,1,4,4", "32,8,1,8"})
-    void shouldSendSoManyRepairsABlock(final int pieces, final int repairs, final int messages, final long expected) {
-        final TwoEnds ends = ends(DELAY, pieces, repairs, MILLISECOND);
+    void shouldSendConfiguredRepairsPerBlock(
+            final int segments, final int repairs, final int messages, final long expected) {
+        final EndpointPair pair = pair(DELAY, segments, repairs, MILLISECOND_NS);
 
-        sendEach(ends, messages, 0);
-        ends.untilQuiet();
+        sendEach(pair, messages, 0);
+        pair.runUntilDrained();
 
-        assertThat(ends.client().tools().arqCounters().repairsSent).isEqualTo(expected);
-        assertThat(ends.client().tools().arqCounters().sent).isEqualTo(messages);
+        assertThat(pair.client().tools().arqCounters().repairsSent).isEqualTo(expected);
+        assertThat(pair.client().tools().arqCounters().sent).isEqualTo(messages);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 7})
-    void shouldRestoreALossWhenTheRepairOfItsBlockComes(final int lost) {
-        final TwoEnds ends = ends(DELAY);
-        lose(ends, lost);
-        final long begin = ends.nowNs();
+    void shouldRecoverLossWhenRepairArrives(final int lost) {
+        final EndpointPair pair = pair(DELAY);
+        drop(pair, lost);
+        final long startNs = pair.nowNs();
 
-        sendEach(ends, 20, GAP);
-        ends.untilQuiet();
+        sendEach(pair, 20, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        assertThat(ends.server().all(Event.RESTORED))
-                .extracting(each -> each.nowNs() - begin)
-                .containsExactly(7 * GAP + ONE_WAY); // the repair leaves with the eighth piece
-        assertThat(ends.server().all(Event.RESTORED))
-                .extracting(Happening::length)
+        assertThat(pair.server().events(DatagramTraceEvent.RECOVERED))
+                .extracting(each -> each.nowNs() - startNs)
+                .containsExactly(7 * SEND_INTERVAL_NS + ONE_WAY_NS); // the repair is sent with the eighth segment
+        assertThat(pair.server().events(DatagramTraceEvent.RECOVERED))
+                .extracting(TraceRecord::length)
                 .containsExactly(104 + lost);
-        assertThat(ends.server().tools().arqCounters().restored).isEqualTo(1);
-        assertNothingAskedFor(ends);
-        assertIntact(ends);
+        assertThat(pair.server().tools().arqCounters().recovered).isEqualTo(1);
+        assertNoNaks(pair);
+        assertIntact(pair);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 300_000, 5_000_000})
-    void shouldRestoreTheLastPieceAfterTheBlockDelay(final long blockDelayNs) {
-        final TwoEnds ends = ends(DELAY, 8, 1, blockDelayNs);
-        lose(ends, 0);
-        final long begin = ends.nowNs();
+    void shouldRecoverTailLossAfterBlockDelay(final long blockDelayNs) {
+        final EndpointPair pair = pair(DELAY, 8, 1, blockDelayNs);
+        drop(pair, 0);
+        final long startNs = pair.nowNs();
 
-        ends.send(ends.client(), 10);
-        ends.untilQuiet();
+        pair.send(pair.client(), 10);
+        pair.runUntilDrained();
 
-        assertThat(ends.server().all(Event.DELIVERED))
-                .extracting(each -> each.nowNs() - begin)
-                .containsExactly(blockDelayNs + ONE_WAY);
-        assertNothingAskedFor(ends);
+        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED))
+                .extracting(each -> each.nowNs() - startNs)
+                .containsExactly(blockDelayNs + ONE_WAY_NS);
+        assertNoNaks(pair);
     }
 
     @ParameterizedTest
     @CsvSource({"8,2,0;7", "5,3,0;1;4", "32,8,0;3;6;9;12;15;18;31", "1,1,0", "3,8,0;1;2"})
-    void shouldRestoreAsManyAsThereAreRepairs(final int pieces, final int repairs, final String lost) {
-        final TwoEnds ends = ends(DELAY, pieces, repairs, 20 * MILLISECOND);
-        lose(ends, Arrays.stream(lost.split(";")).map(Integer::valueOf).toArray(Integer[]::new));
+    void shouldRecoverAsManyLossesAsRepairs(final int segments, final int repairs, final String lost) {
+        final EndpointPair pair = pair(DELAY, segments, repairs, 20 * MILLISECOND_NS);
+        drop(pair, Arrays.stream(lost.split(";")).map(Integer::valueOf).toArray(Integer[]::new));
 
-        sendEach(ends, pieces + 2, GAP);
-        ends.untilQuiet();
+        sendEach(pair, segments + 2, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        assertThat(ends.server().tools().arqCounters().restored).isEqualTo(lost.split(";").length);
-        assertNothingAskedFor(ends);
-        assertIntact(ends);
+        assertThat(pair.server().tools().arqCounters().recovered).isEqualTo(lost.split(";").length);
+        assertNoNaks(pair);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldAskAtTheLastRepairForWhatItDidNotRestore() {
-        final TwoEnds ends = ends(DELAY);
-        lose(ends, 1, 2);
-        final long begin = ends.nowNs();
+    void shouldNakResidualLossAtLastRepair() {
+        final EndpointPair pair = pair(DELAY);
+        drop(pair, 1, 2);
+        final long startNs = pair.nowNs();
 
-        sendEach(ends, 8, GAP);
-        ends.untilQuiet();
+        sendEach(pair, 8, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        final long repairCame = begin + 7 * GAP + ONE_WAY;
-        assertThat(ends.server().all(Event.REQUESTED))
-                .extracting(Happening::nowNs)
-                .containsExactly(repairCame);
-        assertThat(ends.server().all(Event.DELIVERED).get(7).nowNs()).isEqualTo(repairCame + ROUND_TRIP);
-        assertIntact(ends);
+        final long repairArrivalNs = startNs + 7 * SEND_INTERVAL_NS + ONE_WAY_NS;
+        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
+                .extracting(TraceRecord::nowNs)
+                .containsExactly(repairArrivalNs);
+        assertThat(pair.server().events(DatagramTraceEvent.DELIVERED).get(7).nowNs())
+                .isEqualTo(repairArrivalNs + RTT_NS);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldAskAtTheNextBlockIfTheRepairIsLostToo() {
-        final TwoEnds ends = ends(DELAY);
-        lose(ends, 1, 8);
-        final long begin = ends.nowNs();
+    void shouldNakAtNextBlockIfRepairIsLost() {
+        final EndpointPair pair = pair(DELAY);
+        drop(pair, 1, 8);
+        final long startNs = pair.nowNs();
 
-        sendEach(ends, 16, GAP);
-        ends.untilQuiet();
+        sendEach(pair, 16, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        assertThat(ends.server().all(Event.REQUESTED))
-                .extracting(each -> each.nowNs() - begin)
-                .containsExactly(8 * GAP + ONE_WAY);
-        assertThat(ends.client().tools().arqCounters().resent).isEqualTo(1);
-        assertIntact(ends);
+        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
+                .extracting(each -> each.nowNs() - startNs)
+                .containsExactly(8 * SEND_INTERVAL_NS + ONE_WAY_NS);
+        assertThat(pair.client().tools().arqCounters().retransmitted).isEqualTo(1);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldAskAtTheHeartbeatIfNothingElseFollows() {
-        // A gap waits for 10 ms, a heartbeat comes sooner.
-        final TwoEnds ends = ends("delay=2ms");
-        lose(ends, 1, 8);
+    void shouldNakAtHeartbeatIfNoDataFollows() {
+        // The heartbeat arrives before the NAK delay of 10 ms expires.
+        final EndpointPair pair = pair("delay=2ms");
+        drop(pair, 1, 8);
 
-        sendEach(ends, 8, GAP);
-        ends.untilQuiet();
+        sendEach(pair, 8, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        final long closed = ends.client().all(Event.SENT).get(7).nowNs();
-        assertThat(ends.server().all(Event.REQUESTED))
+        final long closed = pair.client().events(DatagramTraceEvent.SENT).get(7).nowNs();
+        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
                 .extracting(each -> each.nowNs() - closed)
-                .containsExactly(4 * MILLISECOND + MILLISECOND / 2 + 2 * MILLISECOND);
-        assertIntact(ends);
+                .containsExactly(4 * MILLISECOND_NS + MILLISECOND_NS / 2 + 2 * MILLISECOND_NS);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldAskAfterTheDelayIfNothingFollowsForLonger() {
-        final TwoEnds ends = ends(DELAY, 8, 1, 50 * MILLISECOND);
-        lose(ends, 1);
-        final long begin = ends.nowNs();
+    void shouldNakAfterDelayIfNothingFollows() {
+        final EndpointPair pair = pair(DELAY, 8, 1, 50 * MILLISECOND_NS);
+        drop(pair, 1);
+        final long startNs = pair.nowNs();
 
-        sendEach(ends, 3, GAP);
-        ends.untilQuiet();
+        sendEach(pair, 3, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        assertThat(ends.server().all(Event.REQUESTED))
-                .extracting(each -> each.nowNs() - begin)
-                .containsExactly(2 * GAP + ONE_WAY + 10 * MILLISECOND);
-        assertIntact(ends);
+        assertThat(pair.server().events(DatagramTraceEvent.NAK_SENT))
+                .extracting(each -> each.nowNs() - startNs)
+                .containsExactly(2 * SEND_INTERVAL_NS + ONE_WAY_NS + 10 * MILLISECOND_NS);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldRestoreFromAKeptRepairWhenAMissingPieceComes() {
-        final TwoEnds ends = ends(DELAY);
-        // Two pieces, and of the two that are asked for the first one.
-        lose(ends, 1, 2, 9);
+    void shouldRecoverFromBufferedRepairWhenRetransmissionArrives() {
+        final EndpointPair pair = pair(DELAY);
+        // Drop two segments and the first of their two retransmissions.
+        drop(pair, 1, 2, 9);
 
-        sendEach(ends, 8, GAP);
-        ends.untilQuiet();
+        sendEach(pair, 8, SEND_INTERVAL_NS);
+        pair.runUntilDrained();
 
-        assertThat(ends.client().all(Event.RESENT)).hasSize(2);
-        assertThat(ends.server().tools().arqCounters().restored).isEqualTo(1);
-        assertThat(ends.server().tools().arqCounters().requestsSent).isEqualTo(1);
-        assertIntact(ends);
+        assertThat(pair.client().events(DatagramTraceEvent.RETRANSMITTED)).hasSize(2);
+        assertThat(pair.server().tools().arqCounters().recovered).isEqualTo(1);
+        assertThat(pair.server().tools().arqCounters().naksSent).isEqualTo(1);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldDeliverAllOnceAndInOrderOnABadLink() {
-        final TwoEnds ends =
-                ends("loss=10%:delay=2ms:jitter=1ms:reorder=5%:places=2:hold=3ms:duplicate=5%:corrupt=5%:seed=9");
+    void shouldDeliverExactlyOnceInOrderOnImpairedLink() {
+        final EndpointPair pair =
+                pair("loss=10%:delay=2ms:jitter=1ms:reorder=5%:distance=2:hold=3ms:duplicate=5%:corrupt=5%:seed=9");
 
         for (int i = 0; i < 300; i++) {
             final int length = i * 13 % 3_000;
-            ends.until(() -> ends.send(ends.client(), length) == SendStatus.ACCEPTED);
-            ends.until(() -> ends.send(ends.server(), 3_000 - length) == SendStatus.ACCEPTED);
+            pair.runUntil(() -> pair.send(pair.client(), length) == SendStatus.ACCEPTED);
+            pair.runUntil(() -> pair.send(pair.server(), 3_000 - length) == SendStatus.ACCEPTED);
         }
-        ends.untilQuiet();
+        pair.runUntilDrained();
 
-        assertIntact(ends);
-        assertThat(ends.server().tools().arqCounters().restored).isPositive();
-        assertThat(ends.client().tools().arqCounters().resent).isPositive();
+        assertIntact(pair);
+        assertThat(pair.server().tools().arqCounters().recovered).isPositive();
+        assertThat(pair.client().tools().arqCounters().retransmitted).isPositive();
     }
 
     @Test
-    void shouldLeaveToRequestsAboutAsMuchAsTheCodeCannotRestore() {
+    void shouldNakOnlyResidualLoss() {
         // n = 9, m = 1, p = 5 %: the sum over i > 1 of C(9, i) p^i (1 - p)^(9 - i) i / 9 is 0.0168.
-        final TwoEnds ends = ends("up.loss=5%:delay=1ms:seed=77");
+        final EndpointPair pair = pair("up.loss=5%:delay=1ms:seed=77");
 
-        ends.sendAll(ends.client(), 20_000, 50);
-        ends.untilQuiet();
+        pair.sendAll(pair.client(), 20_000, 50);
+        pair.runUntilDrained();
 
-        final double residual = ends.client().all(Event.LOST).stream()
-                        .map(Happening::sequence)
+        final double residual = pair.client().events(DatagramTraceEvent.LOST).stream()
+                        .map(TraceRecord::sequence)
                         .distinct()
                         .count()
                 / 20_000.0;
         assertThat(residual).isBetween(0.0168 * 0.8, 0.0168 * 1.2);
-        assertIntact(ends);
+        assertIntact(pair);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {Integer.MAX_VALUE - 20, -20, 0})
-    void shouldCrossTheWrapOfTheWireNumber(final int first) {
-        final TwoEnds ends = new TwoEnds(
+    void shouldHandleSequenceNumberWraparound(final int first) {
+        final EndpointPair pair = new EndpointPair(
                         ForwardErrorCorrection.withDefaults(), WINDOW, false, "delay=1ms:loss=5%", first)
-                .connected();
+                .connect();
 
-        ends.sendAll(ends.client(), 300, 10);
-        ends.untilQuiet();
+        pair.sendAll(pair.client(), 300, 10);
+        pair.runUntilDrained();
 
-        assertIntact(ends);
-        assertThat(ends.server().tools().arqCounters().restored).isPositive();
+        assertIntact(pair);
+        assertThat(pair.server().tools().arqCounters().recovered).isPositive();
     }
 
     @Test
-    void shouldTryAgainWhatTheSocketDidNotTake() {
-        final TwoEnds ends = ends(DELAY);
-        lose(ends, 0);
-        ends.send(ends.client(), 10);
-        ends.client().fillSocket(true);
-        ends.forNs(3 * MILLISECOND);
-        assertThat(ends.client().tools().arqCounters().repairsSent).isZero();
-        ends.client().fillSocket(false);
-        ends.untilQuiet();
+    void shouldRetryWhenSocketBufferIsFull() {
+        final EndpointPair pair = pair(DELAY);
+        drop(pair, 0);
+        pair.send(pair.client(), 10);
+        pair.client().setSocketFull(true);
+        pair.runFor(3 * MILLISECOND_NS);
+        assertThat(pair.client().tools().arqCounters().repairsSent).isZero();
+        pair.client().setSocketFull(false);
+        pair.runUntilDrained();
 
-        assertThat(ends.client().tools().arqCounters().repairsSent).isEqualTo(1);
-        assertThat(ends.server().tools().arqCounters().restored).isEqualTo(1);
-        assertNothingAskedFor(ends);
-        assertIntact(ends);
+        assertThat(pair.client().tools().arqCounters().repairsSent).isEqualTo(1);
+        assertThat(pair.server().tools().arqCounters().recovered).isEqualTo(1);
+        assertNoNaks(pair);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldAnswerFromWithinAMessageThatIsRestored() {
-        final TwoEnds ends = ends("delay=1ms:loss=5%:seed=3");
-        ends.server().onMessage(() -> ends.send(ends.server(), 200));
-        ends.client().onMessage(() -> {
-            if (ends.client().sent().size() < 500) {
-                ends.send(ends.client(), 300);
+    void shouldAllowSendFromHandlerOfRecoveredMessage() {
+        final EndpointPair pair = pair("delay=1ms:loss=5%:seed=3");
+        pair.server().onMessage(() -> pair.send(pair.server(), 200));
+        pair.client().onMessage(() -> {
+            if (pair.client().sent().size() < 500) {
+                pair.send(pair.client(), 300);
             }
         });
 
-        ends.send(ends.client(), 300);
-        ends.send(ends.client(), 300);
-        ends.untilQuiet();
+        pair.send(pair.client(), 300);
+        pair.send(pair.client(), 300);
+        pair.runUntilDrained();
 
-        assertThat(ends.client().received()).hasSizeGreaterThanOrEqualTo(500);
-        assertIntact(ends);
+        assertThat(pair.client().received()).hasSizeGreaterThanOrEqualTo(500);
+        assertIntact(pair);
     }
 
     @Test
-    void shouldIgnoreARepairOfWhatIsBeyondTheCredit() {
-        final TwoEnds ends = ends(DELAY);
-        final byte[] body = new byte[FecWire.REPAIR_BYTES + 10];
-        FecWire.putRepair(new UnsafeBuffer(body), 0, NEAR_WRAP + WINDOW, 1, 1, 10);
+    void shouldIgnoreRepairBeyondCredit() {
+        final EndpointPair pair = pair(DELAY);
+        final byte[] body = new byte[FecCodec.REPAIR_BYTES + 10];
+        FecCodec.putRepair(new UnsafeBuffer(body), 0, NEAR_WRAP + WINDOW, 1, 1, 10);
 
-        assertThat(ends.inject(ends.server(), FecWire.REPAIR, 0, body)).isTrue();
-        assertThat(ends.server().tools().arqCounters().beyondWindow).isEqualTo(1);
-        assertThat(ends.server().tools().arqCounters().restored).isZero();
+        assertThat(pair.inject(pair.server(), FecCodec.REPAIR, 0, body)).isTrue();
+        assertThat(pair.server().tools().arqCounters().outOfWindow).isEqualTo(1);
+        assertThat(pair.server().tools().arqCounters().recovered).isZero();
     }
 
     @Test
-    void shouldTakeNothingFromARepairThatIsNoneOfItsBlock() {
-        final TwoEnds ends = ends(DELAY);
-        final byte[] body = new byte[FecWire.REPAIR_BYTES + 10];
+    void shouldIgnoreInconsistentRepair() {
+        final EndpointPair pair = pair(DELAY);
+        final byte[] body = new byte[FecCodec.REPAIR_BYTES + 10];
         Arrays.fill(body, (byte) 0xff);
-        FecWire.putRepair(new UnsafeBuffer(body), 0, NEAR_WRAP, 1, 1, 10);
+        FecCodec.putRepair(new UnsafeBuffer(body), 0, NEAR_WRAP, 1, 1, 10);
 
-        assertThat(ends.inject(ends.server(), FecWire.REPAIR, 0, body)).isTrue();
-        assertThat(ends.server().tools().arqCounters().restored).isZero();
-        assertThat(ends.server().isLost()).isFalse();
+        assertThat(pair.inject(pair.server(), FecCodec.REPAIR, 0, body)).isTrue();
+        assertThat(pair.server().tools().arqCounters().recovered).isZero();
+        assertThat(pair.server().isLost()).isFalse();
     }
 
     @Test
-    void shouldRefuseEachTruncationOfEachDatagram() {
-        final TwoEnds ends = ends(DELAY);
+    void shouldRejectTruncatedDatagrams() {
+        final EndpointPair pair = pair(DELAY);
         final List<UnsafeBuffer> seen = new ArrayList<>();
-        ends.watch((from, type, buffer) -> {
+        pair.setFilter((from, type, buffer) -> {
             seen.add(buffer);
             return seen.size() != 2;
         });
-        sendEach(ends, 3, 0);
-        ends.untilQuiet();
+        sendEach(pair, 3, 0);
+        pair.runUntilDrained();
 
-        assertThat(seen).extracting(each -> Wire.type(each, 0)).contains(DATA, FecWire.REPAIR);
+        assertThat(seen).extracting(each -> DatagramHeaderCodec.type(each, 0)).contains(DATA, FecCodec.REPAIR);
         for (final UnsafeBuffer datagram : seen) {
-            for (int length = Wire.HEADER_BYTES; length < datagram.capacity(); length++) {
-                final byte[] body = Arrays.copyOfRange(datagram.byteArray(), Wire.HEADER_BYTES, length);
-                final int before = ends.server().happenings().size();
-                assertThat(ends.inject(ends.server(), Wire.type(datagram, 0), Wire.flags(datagram, 0), body))
+            for (int length = DatagramHeaderCodec.HEADER_BYTES; length < datagram.capacity(); length++) {
+                final byte[] body = Arrays.copyOfRange(datagram.byteArray(), DatagramHeaderCodec.HEADER_BYTES, length);
+                final int before = pair.server().traceRecords().size();
+                assertThat(pair.inject(
+                                pair.server(),
+                                DatagramHeaderCodec.type(datagram, 0),
+                                DatagramHeaderCodec.flags(datagram, 0),
+                                body))
                         .isFalse();
-                assertThat(ends.server().happenings()).hasSize(before);
+                assertThat(pair.server().traceRecords()).hasSize(before);
             }
         }
     }
 
     @Test
-    void shouldSendNoDatagramLongerThanTheLongest() {
-        final TwoEnds ends = ends(DELAY);
+    void shouldNotExceedMaxDatagramLength() {
+        final EndpointPair pair = pair(DELAY);
         final List<Integer> lengths = new ArrayList<>();
-        ends.watch((from, type, buffer) -> lengths.add(buffer.capacity()));
+        pair.setFilter((from, type, buffer) -> lengths.add(buffer.capacity()));
 
-        ends.sendAll(ends.client(), 2, TwoEnds.MAX_MESSAGE_BYTES);
-        ends.untilQuiet();
+        pair.sendAll(pair.client(), 2, EndpointPair.MAX_MESSAGE_BYTES);
+        pair.runUntilDrained();
 
-        assertThat(lengths.stream().mapToInt(Integer::intValue).max()).hasValue(TwoEnds.MAX_DATAGRAM_BYTES);
-        assertThat(NakMachine.OVERHEAD_BYTES)
+        assertThat(lengths.stream().mapToInt(Integer::intValue).max()).hasValue(EndpointPair.MAX_DATAGRAM_BYTES);
+        assertThat(NakProtocol.OVERHEAD_BYTES)
                 .isLessThan(ForwardErrorCorrection.withDefaults().overheadBytes());
     }
 
     @Test
-    void shouldNameAnOptionThatIsOutOfRange() {
+    void shouldRejectOptionOutOfRange() {
         final FecOptions defaults = FecOptions.defaults();
         assertThatThrownBy(() -> defaults.withBlocks(33, 1, 0))
                 .isInstanceOf(TransportException.class)
-                .hasMessage("pieces=33 must be from 1 to 32");
+                .hasMessage("segments=33 must be from 1 to 32");
         assertThatThrownBy(() -> defaults.withBlocks(8, 0, 0)).hasMessage("repairs=0 must be from 1 to 8");
         assertThatThrownBy(() -> defaults.withBlocks(8, 1, -1)).hasMessageContaining("blockDelayNs=-1 must be from 0");
     }

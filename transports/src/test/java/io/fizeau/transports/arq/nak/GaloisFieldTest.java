@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class GaloisFieldTest {
     @Test
-    void shouldMultiplyAsPolynomialsModuloThePolynomialOfTheField() {
+    void shouldMultiplyModuloFieldPolynomial() {
         for (int a = 0; a < GaloisField.SIZE; a++) {
             for (int b = 0; b < GaloisField.SIZE; b++) {
                 assertThat(GaloisField.multiply(a, b)).as("%d * %d", a, b).isEqualTo(slowProduct(a, b));
@@ -18,7 +18,7 @@ final class GaloisFieldTest {
     }
 
     @Test
-    void shouldDivideSoThatMultiplyingGivesBackTheDividend() {
+    void shouldDivideAsInverseOfMultiply() {
         for (int a = 0; a < GaloisField.SIZE; a++) {
             for (int b = 1; b < GaloisField.SIZE; b++) {
                 assertThat(slowProduct(GaloisField.divide(a, b), b))
@@ -29,7 +29,7 @@ final class GaloisFieldTest {
     }
 
     @Test
-    void shouldAddProductsOfJustTheBytesAskedFor() {
+    void shouldAddProductsOnlyWithinRange() {
         final long seed = System.nanoTime();
         final Random random = new Random(seed);
         for (final int factor : new int[] {0, 1, 2, 0x8e, 0xff}) {
@@ -52,7 +52,7 @@ final class GaloisFieldTest {
         }
     }
 
-    /** The product of polynomials over GF(2), and the rest of dividing it by x^8 + x^4 + x^3 + x^2 + 1. */
+    /** Multiplies two polynomials over GF(2) modulo x^8 + x^4 + x^3 + x^2 + 1. */
     static int slowProduct(final int a, final int b) {
         int product = 0;
         for (int bit = 0; bit < 8; bit++) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
-import io.fizeau.transports.arq.selective.Congestion.FixedWindow;
+import io.fizeau.transports.arq.selective.CongestionAlgorithm.FixedWindow;
 import io.fizeau.transports.arq.stream.Pacer;
 import io.fizeau.transports.arq.stream.RttEstimator;
 import java.lang.management.ManagementFactory;
@@ -27,16 +27,16 @@ class CongestionTest {
     @ParameterizedTest
     @CsvSource({"fixed, FixedWindow", "newreno, NewReno", "cubic, Cubic"})
     void shouldBeChosenByName(final String text, final String expected) {
-        final Option<Congestion> option =
-                Option.choice("congestion", Congestion.class, Congestion.CUBIC, "who limits what is in flight");
+        final Option<CongestionAlgorithm> option = Option.choice(
+                "congestion", CongestionAlgorithm.class, CongestionAlgorithm.CUBIC, "congestion control algorithm");
         final CongestionControl control = option.parse(text).create(DATAGRAM, 50_000, 100_000);
         assertThat(control.getClass().getSimpleName()).isEqualTo(expected);
-        assertThat(option.allowed()).isEqualTo("fixed, newreno, cubic");
+        assertThat(option.allowedValues()).isEqualTo("fixed, newreno, cubic");
     }
 
     @Test
     void shouldNotMoveAFixedWindow() {
-        final CongestionControl control = Congestion.FIXED.create(DATAGRAM, 50_000, 100_000);
+        final CongestionControl control = CongestionAlgorithm.FIXED.create(DATAGRAM, 50_000, 100_000);
         control.onSent(0, DATAGRAM, DATAGRAM);
         control.onAcknowledged(10, DATAGRAM, 0, true, rtt);
         control.onLost(20, DATAGRAM, 15);
@@ -49,26 +49,26 @@ class CongestionTest {
     }
 
     @Test
-    void shouldCutAFixedWindowToTheCapAndRefuseNone() {
+    void shouldCapFixedWindowAndRejectZero() {
         assertThat(new FixedWindow(50_000, 20_000).windowBytes()).isEqualTo(20_000);
         assertThatThrownBy(() -> new FixedWindow(0, 1)).isInstanceOf(TransportException.class);
         assertThatThrownBy(() -> new FixedWindow(1, 0)).isInstanceOf(TransportException.class);
     }
 
-    /** Whatever happens, in whatever order and however much of it. */
+    /** Applies random events in random order and sizes. */
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "FIXED")
-    void shouldKeepTheWindowBetweenItsLimitsAndMoveItOnlyWithCause(final Congestion congestion) {
+    void shouldKeepWindowInvariantsUnderRandomEvents(final CongestionAlgorithm congestion) {
         for (int seed = 1; seed <= 40; seed++) {
             final Random random = new Random(seed);
             final long cap = seed % 4 == 0 ? Long.MAX_VALUE : MIN + random.nextLong(0, 10_000_000);
-            final int mostBytes = seed % 8 == 0 ? Integer.MAX_VALUE : DATAGRAM;
+            final int maxBytes = seed % 8 == 0 ? Integer.MAX_VALUE : DATAGRAM;
             final CongestionControl control = congestion.create(DATAGRAM, 1, cap);
             long nowNs = random.nextLong();
             for (int i = 0; i < 5_000; i++) {
                 nowNs += random.nextLong(0, 1L << random.nextInt(1, 38));
                 final long sentNs = nowNs - random.nextLong(0, 1L << random.nextInt(1, 38));
-                final int bytes = random.nextInt(1, mostBytes);
+                final int bytes = random.nextInt(1, maxBytes);
                 final long before = control.windowBytes();
                 switch (random.nextInt(200)) {
                     case 0 -> control.onPersistentCongestion(nowNs);
@@ -103,7 +103,7 @@ class CongestionTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldAllocateNothing(final Congestion congestion) {
+    void shouldAllocateNothing(final CongestionAlgorithm congestion) {
         Assumptions.assumeTrue(
                 ManagementFactory.getThreadMXBean() instanceof ThreadMXBean,
                 "this JVM does not count allocation by thread");
@@ -113,7 +113,7 @@ class CongestionTest {
         final long id = Thread.currentThread().getId();
         final int count = 20_000;
         long nowNs = 0;
-        double least = Double.MAX_VALUE;
+        double minBytesPerDatagram = Double.MAX_VALUE;
         for (int round = 0; round < 10; round++) {
             final long before = bean.getThreadAllocatedBytes(id);
             for (int i = 0; i < count; i++) {
@@ -127,12 +127,13 @@ class CongestionTest {
                 } else {
                     control.onAcknowledged(nowNs, DATAGRAM, nowNs - 500, true, rtt);
                 }
-                pacer.onRate(nowNs, control.pacingBytesPerSecond(rtt.smoothedNs()));
+                pacer.setRate(nowNs, control.pacingBytesPerSecond(rtt.smoothedNs()));
                 nowNs += rtt.lossDelayNs(1_000) & 1;
             }
-            least = Math.min(least, (bean.getThreadAllocatedBytes(id) - before) / (double) count);
+            minBytesPerDatagram =
+                    Math.min(minBytesPerDatagram, (bean.getThreadAllocatedBytes(id) - before) / (double) count);
         }
         assertThat(nowNs).isPositive();
-        assertThat(least).as("bytes a datagram").isLessThan(0.1);
+        assertThat(minBytesPerDatagram).as("bytes per datagram").isLessThan(0.1);
     }
 }

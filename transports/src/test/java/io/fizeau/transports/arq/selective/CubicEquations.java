@@ -1,6 +1,6 @@
 package io.fizeau.transports.arq.selective;
 
-/** RFC 9438 sections 4.2 to 4.7 as they are written, in segments and seconds. */
+/** Reference implementation of RFC 9438 sections 4.2 to 4.7, in segments and seconds. */
 final class CubicEquations {
     private static final double C = 0.4;
     private static final double BETA = 0.7;

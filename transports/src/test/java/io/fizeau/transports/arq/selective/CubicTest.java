@@ -25,7 +25,7 @@ class CubicTest {
     private long nowNs = 1_000 * MS;
 
     @Test
-    void shouldGrowByAllThatIsAcknowledgedInSlowStart() {
+    void shouldGrowByAckedBytesInSlowStart() {
         assertThat(control.windowBytes()).isEqualTo(10 * MSS);
         assertThat(control.slowStartThresholdBytes()).isEqualTo(Long.MAX_VALUE);
         acknowledge(control, 500);
@@ -35,7 +35,7 @@ class CubicTest {
 
     @Test
     void shouldReduceToSevenTenthsOncePerRoundTrip() {
-        reach(1_000);
+        growTo(1_000);
         lose(control);
         assertThat(control.windowBytes()).isEqualTo(700 * MSS);
         assertThat(control.slowStartThresholdBytes()).isEqualTo(700 * MSS);
@@ -49,8 +49,8 @@ class CubicTest {
     }
 
     @Test
-    void shouldFollowTheCurveThroughItsFlatPartAndBeyond() {
-        reach(1_000);
+    void shouldFollowCubicFunctionThroughPlateau() {
+        growTo(1_000);
         lose(control);
         final double k = Math.cbrt((1_000 - 700) / C);
         final long epochNs = nowNs += 100 * MS;
@@ -61,16 +61,15 @@ class CubicTest {
             final double curve = C * Math.pow(t - k, 3) + 1_000;
             assertThat(segments(control)).as("at %.1f s, K is %.1f s", t, k).isCloseTo(curve, within(0.01 * curve));
         }
-        assertThat((nowNs - epochNs) * NS).as("past the flat part").isGreaterThan(2 * k);
+        assertThat((nowNs - epochNs) * NS).as("past the plateau").isGreaterThan(2 * k);
     }
 
-    /** Each acknowledgement against the equations, over reductions at windows above and below the last. */
+    /** Compares each ACK with the reference, across reductions above and below the previous W_max. */
     @ParameterizedTest
     @CsvSource({"1, 20, false", "5, 60, false", "100, 300, true", "200, 3000, true"})
-    void shouldAgreeWithTheEquationsAcknowledgementByAcknowledgement(
-            final int rttMs, final int window, final boolean leavesRenoBehind) {
+    void shouldMatchReferenceOnEveryAck(final int rttMs, final int window, final boolean entersCubicRegion) {
         rtt = new RttEstimator(rttMs * MS);
-        reach(window);
+        growTo(window);
         final CubicEquations equations = new CubicEquations(window, rttMs / 1e3);
         final int[] acknowledgements = {0, 20_000, 4_000, 500, 30_000};
         boolean wasReno = false;
@@ -89,13 +88,13 @@ class CubicTest {
             nowNs += rttMs * MS;
         }
         assertThat(wasReno).isTrue();
-        assertThat(wasCubic).isEqualTo(leavesRenoBehind);
+        assertThat(wasCubic).isEqualTo(entersCubicRegion);
     }
 
     @Test
-    void shouldGrowAsRenoDoesOnAShortRoundTrip() {
+    void shouldGrowLikeRenoWithShortRtt() {
         rtt = new RttEstimator(MS);
-        reach(50);
+        growTo(50);
         lose(control);
         double expected = 35;
         for (int round = 0; round < 60; round++) {
@@ -109,7 +108,7 @@ class CubicTest {
 
     @Test
     void shouldConvergeFastWhenTheWindowWasBelowTheLastMaximum() {
-        reach(1_000);
+        growTo(1_000);
         lose(control);
         nowNs += 100 * MS;
         lose(control);
@@ -125,8 +124,8 @@ class CubicTest {
     }
 
     @Test
-    void shouldGrowByHalfAtMostInARoundTripHoweverFarTheCurveIs() {
-        reach(100);
+    void shouldLimitGrowthToHalfAWindowPerRtt() {
+        growTo(100);
         lose(control);
         nowNs += 100 * MS;
         acknowledge(control, MSS);
@@ -138,9 +137,9 @@ class CubicTest {
     }
 
     @Test
-    void shouldNotGrowAndNotAdvanceTheCurveWhileTheWindowIsNotTheLimit() {
+    void shouldFreezeWhileApplicationLimited() {
         final Cubic other = new Cubic(MSS, Long.MAX_VALUE);
-        reach(1_000);
+        growTo(1_000);
         other.onAcknowledged(nowNs, 990 * MSS, nowNs, true, rtt);
         lose(control);
         lose(other);
@@ -171,7 +170,7 @@ class CubicTest {
 
     @Test
     void shouldNotAdvanceTheCurveWhileNothingIsInFlight() {
-        reach(1_000);
+        growTo(1_000);
         lose(control);
         nowNs += 100 * MS;
         passRoundTrip(control, 100 * MS);
@@ -189,7 +188,7 @@ class CubicTest {
 
     @Test
     void shouldStartACurveWithoutAPlateauAfterPersistentCongestion() {
-        reach(1_000);
+        growTo(1_000);
         lose(control);
         control.onPersistentCongestion(nowNs);
         assertThat(control.windowBytes()).isEqualTo(2 * MSS);
@@ -209,11 +208,11 @@ class CubicTest {
 
     @ParameterizedTest
     @CsvSource({"100, 1000", "1, 50"})
-    void shouldGoOnAsIfNothingHadBeenLostWhenTheLossWasSpurious(final int rttMs, final int window) {
+    void shouldUndoReductionAfterSpuriousLoss(final int rttMs, final int window) {
         rtt = new RttEstimator(rttMs * MS);
         final Cubic other = new Cubic(MSS, Long.MAX_VALUE);
         other.onAcknowledged(nowNs, (window - 10) * MSS, nowNs, true, rtt);
-        reach(window);
+        growTo(window);
         lose(control);
         lose(other);
         for (int round = 0; round < 20; round++) {
@@ -240,8 +239,8 @@ class CubicTest {
     }
 
     @Test
-    void shouldNotUndoWhatTheWindowHasOutgrown() {
-        reach(100);
+    void shouldNotUndoAfterWindowHasRegrown() {
+        growTo(100);
         final long lossNs = nowNs;
         lose(control);
         while (segments(control) <= 101) {
@@ -253,10 +252,10 @@ class CubicTest {
         assertThat(control.slowStartThresholdBytes()).isEqualTo(70 * MSS);
     }
 
-    /** After six losses fast convergence has the last maximum at 1.7 segments, below the window. */
+    /** After six losses, fast convergence has reduced W_max to 1.7 segments, below the window. */
     @ParameterizedTest
     @ValueSource(ints = {6, 20})
-    void shouldKeepTwoDatagramsWhateverIsLostAndGrowAgain(final int losses) {
+    void shouldKeepMinWindowOfTwoDatagramsAndRegrow(final int losses) {
         for (int i = 0; i < losses; i++) {
             lose(control);
             nowNs += 100 * MS;
@@ -283,10 +282,10 @@ class CubicTest {
         assertThat(capped.windowBytes()).isEqualTo(100 * MSS);
     }
 
-    /** The formulas know neither the round trip of recovery nor fast convergence. */
+    /** The model ignores the recovery RTT and fast convergence. */
     @ParameterizedTest
     @CsvSource({"1, 1000, 5", "10, 10000, 4", "100, 100000, 3"})
-    void shouldHaveTheMeanWindowOfTheFormula(final int rttMs, final int lossInterval, final int percent) {
+    void shouldMatchMeanWindowOfModel(final int rttMs, final int lossInterval, final int percent) {
         final LossyPath path = new LossyPath(control, MSS, rttMs * MS, lossInterval);
         path.meanWindow(10L * lossInterval);
         final double mean = path.meanWindow(60L * lossInterval);
@@ -296,7 +295,7 @@ class CubicTest {
                         Percentage.withPercentage(percent));
     }
 
-    private void reach(final int window) {
+    private void growTo(final int window) {
         control.onAcknowledged(nowNs, window * MSS - (int) control.windowBytes(), nowNs, true, rtt);
         assertThat(segments(control)).isEqualTo(window);
     }
@@ -309,7 +308,7 @@ class CubicTest {
         cubic.onAcknowledged(nowNs, bytes, nowNs, true, rtt);
     }
 
-    /** A window of datagrams is acknowledged, evenly over a round trip. */
+    /** Acknowledges one window of datagrams, evenly spaced over one RTT. */
     private void passRoundTrip(final Cubic cubic, final long rttNs) {
         final long startNs = nowNs;
         final int count = (int) (cubic.windowBytes() / MSS);

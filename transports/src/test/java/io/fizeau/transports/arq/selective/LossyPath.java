@@ -4,8 +4,8 @@ import io.fizeau.transports.arq.stream.RttEstimator;
 import java.util.ArrayDeque;
 
 /**
- * A sender with always something to send over a path of constant delay on which every so many datagrams one is lost, in virtual time.
- * A loss shows when the acknowledgement would have come.
+ * A saturated sender on a path with constant delay and periodic loss, in virtual time. A loss is detected when its ACK
+ * would have arrived.
  */
 final class LossyPath {
     private static final long GAP_NS = 1_000;
@@ -28,7 +28,7 @@ final class LossyPath {
         this.rtt = new RttEstimator(rttNs);
     }
 
-    /** Sends so many datagrams and returns how many left per round trip. */
+    /** Sends the given number of datagrams and returns the mean number per RTT. */
     double meanWindow(final long datagrams) {
         final long startNs = nowNs;
         final long start = sent;

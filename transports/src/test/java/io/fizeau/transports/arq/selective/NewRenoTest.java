@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.arq.selective.Congestion.NewReno;
+import io.fizeau.transports.arq.selective.CongestionAlgorithm.NewReno;
 import io.fizeau.transports.arq.stream.RttEstimator;
 import io.fizeau.transports.link.theory.TcpThroughput;
 import org.junit.jupiter.api.Test;
@@ -39,14 +39,14 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldGrowByAllThatIsAcknowledgedInSlowStart() {
+    void shouldGrowByAckedBytesInSlowStart() {
         control.onAcknowledged(100, DATAGRAM, 1, true, rtt);
         control.onAcknowledged(100, 300, 2, true, rtt);
         assertThat(control.windowBytes()).isEqualTo(12_000 + 1_500);
     }
 
     @Test
-    void shouldNotGrowWhenTheWindowIsNotTheLimit() {
+    void shouldNotGrowWhileApplicationLimited() {
         control.onAcknowledged(100, DATAGRAM, 1, false, rtt);
         assertThat(control.windowBytes()).isEqualTo(12_000);
         loseAt(100, 99);
@@ -85,10 +85,10 @@ class NewRenoTest {
         }
     }
 
-    /** By whole bytes alone a window of 10^7 would not grow by acknowledgements of less than 8334 bytes. */
+    /** With integer arithmetic alone, a window of 10^7 bytes would not grow on ACKs of less than 8334 bytes. */
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 100, 1_200})
-    void shouldLoseNothingByRounding(final int bytes) {
+    void shouldHaveNoRoundingError(final int bytes) {
         control.onAcknowledged(0, 20_000_000 - 12_000, 0, true, rtt);
         loseAt(1_000, 500);
         double expected = 10_000_000;
@@ -100,7 +100,7 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldKeepTwoDatagramsWhateverIsLost() {
+    void shouldKeepMinWindowOfTwoDatagrams() {
         for (int i = 1; i <= 10; i++) {
             loseAt(1_000L * i, 1_000L * i - 1);
         }
@@ -108,7 +108,7 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldStartSlowlyAgainUpToTheThresholdAfterPersistentCongestion() {
+    void shouldReenterSlowStartAfterPersistentCongestion() {
         loseAt(1_000, 500);
         control.onPersistentCongestion(1_000);
         assertThat(control.windowBytes()).isEqualTo(2 * DATAGRAM);
@@ -128,7 +128,7 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldPaceATouchFasterThanAWindowARoundTrip() {
+    void shouldPaceSlightlyAboveOneWindowPerRtt() {
         assertThat(control.pacingBytesPerSecond(RTT_NS)).isEqualTo(150_000);
         assertThat(control.pacingBytesPerSecond(0)).as("no sample yet").isEqualTo(Long.MAX_VALUE);
         assertThat(control.pacingBytesPerSecond(Long.MAX_VALUE)).isEqualTo(1);
@@ -151,7 +151,7 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldNotUndoTheLastReductionForWhatAnEarlierOneWasAbout() {
+    void shouldNotUndoForSpuriousLossOfEarlierReduction() {
         loseAt(1_000, 500);
         loseAt(2_000, 1_500);
         control.onSpuriousLoss(2_100, DATAGRAM, 500);
@@ -161,7 +161,7 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldNotUndoWhatTheWindowHasOutgrownOrPersistentCongestion() {
+    void shouldNotUndoAfterRegrowthOrPersistentCongestion() {
         loseAt(1_000, 500);
         for (int i = 0; i < 1_000; i++) {
             control.onAcknowledged(3_000, DATAGRAM, 2_000, true, rtt);
@@ -176,10 +176,13 @@ class NewRenoTest {
         assertThat(control.windowBytes()).isEqualTo(2 * DATAGRAM);
     }
 
-    /** The formula has no round trip of recovery, in which the window stands still: hence less, by the fewer per cent the longer a period. */
+    /**
+     * The Mathis model ignores the recovery RTT, in which the window does not grow. The mean is therefore lower, less
+     * so for longer loss intervals.
+     */
     @ParameterizedTest
     @CsvSource({"100, 13", "1000, 5", "10000, 2", "100000, 1"})
-    void shouldHaveTheMeanWindowOfTheSquareRootFormula(final int lossInterval, final int percentLess) {
+    void shouldMatchMeanWindowOfMathisModel(final int lossInterval, final int percentLess) {
         final double p = 1.0 / lossInterval;
         final LossyPath path = new LossyPath(control, DATAGRAM, RTT_NS, lossInterval);
         path.meanWindow(30L * lossInterval);
@@ -190,7 +193,7 @@ class NewRenoTest {
     }
 
     @Test
-    void shouldRefuseSizesOutOfRange() {
+    void shouldRejectSizesOutOfRange() {
         assertThatThrownBy(() -> new NewReno(0, UNCAPPED)).isInstanceOf(TransportException.class);
         assertThatThrownBy(() -> new NewReno(65_536, UNCAPPED)).isInstanceOf(TransportException.class);
         assertThatThrownBy(() -> new NewReno(DATAGRAM, 2 * DATAGRAM - 1)).isInstanceOf(TransportException.class);

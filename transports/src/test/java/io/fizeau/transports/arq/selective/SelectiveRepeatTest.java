@@ -6,19 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.arq.ends.TwoEnds;
-import io.fizeau.transports.arq.selective.SelectiveMachine.SelectiveWire;
-import io.fizeau.transports.arq.selective.SelectiveRepeat.SelectiveOptions;
+import io.fizeau.transports.arq.ends.EndpointPair;
 import io.fizeau.transports.datagram.session.ArqCounters;
-import io.fizeau.transports.datagram.session.DatagramSender;
-import io.fizeau.transports.datagram.session.DatagramTrace;
-import io.fizeau.transports.datagram.session.MechanismKind;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismContext;
-import io.fizeau.transports.datagram.session.MechanismKind.MechanismSettings;
-import io.fizeau.transports.datagram.session.Memory;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.ProtocolContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.Wire;
-import io.fizeau.transports.datagram.session.Wire.WireNumber;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
+import io.fizeau.transports.datagram.session.SequenceNumbers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,96 +28,98 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class SelectiveRepeatTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long GAP_NS = MS / 2;
+    private static final long SEND_INTERVAL_NS = MS / 2;
     private static final int WINDOW = 256;
     private static final SelectiveOptions OPTIONS = new SelectiveOptions(
-            Congestion.FIXED,
+            CongestionAlgorithm.FIXED,
             false,
             SelectiveOptions.DEFAULT.ackEvery(),
             SelectiveOptions.DEFAULT.maxAckDelayNs(),
             SelectiveOptions.DEFAULT.granularityNs(),
             0);
 
-    private static TwoEnds ends(final String impairment, final int first) {
-        return ends(new SelectiveRepeat(OPTIONS), impairment, first);
+    private static EndpointPair pair(final String impairment, final int first) {
+        return pair(new SelectiveRepeat(OPTIONS), impairment, first);
     }
 
-    private static TwoEnds ends(final MechanismKind kind, final String impairment, final int first) {
-        return new TwoEnds(TwoEnds.settings(kind, WINDOW), impairment, first).connected();
+    private static EndpointPair pair(final ReliabilityProtocolFactory kind, final String impairment, final int first) {
+        return new EndpointPair(EndpointPair.settings(kind, WINDOW), impairment, first).connect();
     }
 
-    private static void flow(final TwoEnds ends, final int messages) {
+    private static void flow(final EndpointPair pair, final int messages) {
         for (int i = 0; i < messages; i++) {
-            assertEquals(SendStatus.ACCEPTED, ends.send(ends.client(), 100));
-            ends.forNs(GAP_NS);
+            assertEquals(SendStatus.ACCEPTED, pair.send(pair.client(), 100));
+            pair.runFor(SEND_INTERVAL_NS);
         }
     }
 
-    /** Takes out the next datagram that the client sends. */
-    private static void loseNext(final TwoEnds ends) {
+    /** Drops the client's next datagram. */
+    private static void dropNext(final EndpointPair pair) {
         final int[] seen = {0};
-        ends.watch((from, type, datagram) -> from != ends.client() || seen[0]++ > 0);
+        pair.setFilter((from, type, datagram) -> from != pair.client() || seen[0]++ > 0);
     }
 
-    private static void assertAllInOrder(final TwoEnds ends, final int messages) {
-        assertEquals(messages, ends.client().sent().size());
-        assertEquals(messages, ends.server().received().size());
+    private static void assertAllInOrder(final EndpointPair pair, final int messages) {
+        assertEquals(messages, pair.client().sent().size());
+        assertEquals(messages, pair.server().received().size());
         for (int i = 0; i < messages; i++) {
             assertArrayEquals(
-                    ends.client().sent().get(i), ends.server().received().get(i), "message " + i);
+                    pair.client().sent().get(i), pair.server().received().get(i), "message " + i);
         }
     }
 
-    private static ArqCounters counters(final TwoEnds.End end) {
+    private static ArqCounters counters(final EndpointPair.TestEndpoint end) {
         return end.tools().arqCounters();
     }
 
-    /** When the server took a message. */
-    private static long deliveredNs(final TwoEnds ends, final int message) {
-        return ends.server().all(DatagramTrace.Event.DELIVERED).get(message).nowNs();
+    /** Returns the delivery time of a message at the server. */
+    private static long deliveredNs(final EndpointPair pair, final int message) {
+        return pair.server().events(DatagramTraceEvent.DELIVERED).get(message).nowNs();
     }
 
     @Test
-    void shouldRecoverALossInABusyFlowWithinARoundTripAndAHalfThreeGapsAndTheAckDelay() {
-        final TwoEnds ends = ends("delay=10ms", 0);
-        flow(ends, 20);
-        loseNext(ends);
-        final long lostNs = ends.nowNs();
-        flow(ends, 20);
-        ends.forNs(100 * MS);
-        final long tookNs = deliveredNs(ends, 20) - lostNs;
-        assertAllInOrder(ends, 40);
-        assertEquals(1, counters(ends.client()).resent);
-        assertTrue(tookNs <= 30 * MS + 3 * GAP_NS + OPTIONS.maxAckDelayNs(), () -> "recovered after " + tookNs + " ns");
-        assertTrue(tookNs >= 30 * MS, () -> "recovered before anybody could know, after " + tookNs + " ns");
+    void shouldRecoverMidFlowLossInOneAndAHalfRttPlusThreeIntervalsAndAckDelay() {
+        final EndpointPair pair = pair("delay=10ms", 0);
+        flow(pair, 20);
+        dropNext(pair);
+        final long lostNs = pair.nowNs();
+        flow(pair, 20);
+        pair.runFor(100 * MS);
+        final long elapsedNs = deliveredNs(pair, 20) - lostNs;
+        assertAllInOrder(pair, 40);
+        assertEquals(1, counters(pair.client()).retransmitted);
+        assertTrue(
+                elapsedNs <= 30 * MS + 3 * SEND_INTERVAL_NS + OPTIONS.maxAckDelayNs(),
+                () -> "recovered after " + elapsedNs + " ns");
+        assertTrue(elapsedNs >= 30 * MS, () -> "recovered before the loss was detectable, after " + elapsedNs + " ns");
     }
 
     @Test
-    void shouldRecoverTheLastOneWithinOneProbeTimeoutAndOneWay() {
-        final TwoEnds ends = ends("delay=10ms", 0);
-        flow(ends, 20);
-        ends.forNs(100 * MS);
-        final SelectiveMachine machine = (SelectiveMachine) ends.client().mechanism();
-        final long timeoutNs = machine.rtt().probeTimeoutNs(OPTIONS.granularityNs(), OPTIONS.maxAckDelayNs());
-        loseNext(ends);
-        final long lostNs = ends.nowNs();
-        flow(ends, 1);
-        ends.forNs(200 * MS);
-        assertEquals(21, ends.server().received().size());
-        assertEquals(lostNs + timeoutNs + 10 * MS, deliveredNs(ends, 20));
-        assertEquals(1, counters(ends.client()).timeouts);
+    void shouldRecoverTailLossInPtoPlusOneWayDelay() {
+        final EndpointPair pair = pair("delay=10ms", 0);
+        flow(pair, 20);
+        pair.runFor(100 * MS);
+        final SelectiveProtocol protocol = (SelectiveProtocol) pair.client().protocol();
+        final long timeoutNs = protocol.rtt().probeTimeoutNs(OPTIONS.granularityNs(), OPTIONS.maxAckDelayNs());
+        dropNext(pair);
+        final long lostNs = pair.nowNs();
+        flow(pair, 1);
+        pair.runFor(200 * MS);
+        assertEquals(21, pair.server().received().size());
+        assertEquals(lostNs + timeoutNs + 10 * MS, deliveredNs(pair, 20));
+        assertEquals(1, counters(pair.client()).timeouts);
     }
 
     @Test
-    void shouldDoubleTheProbeTimeoutWhileNothingComes() {
-        final TwoEnds ends = ends("delay=10ms", 0);
-        flow(ends, 20);
-        ends.forNs(100 * MS);
-        ends.watch((from, type, datagram) -> false);
-        ends.send(ends.client(), 100);
-        ends.forNs(2_000 * MS);
-        final List<TwoEnds.Happening> timeouts = ends.client().all(DatagramTrace.Event.TIMEOUT);
-        assertTrue(timeouts.size() >= 5, () -> timeouts.size() + " time-outs");
+    void shouldBackOffPtoWithoutAcks() {
+        final EndpointPair pair = pair("delay=10ms", 0);
+        flow(pair, 20);
+        pair.runFor(100 * MS);
+        pair.setFilter((from, type, datagram) -> false);
+        pair.send(pair.client(), 100);
+        pair.runFor(2_000 * MS);
+        final List<EndpointPair.TraceRecord> timeouts = pair.client().events(DatagramTraceEvent.TIMEOUT);
+        assertTrue(timeouts.size() >= 5, () -> timeouts.size() + " timeouts");
         for (int i = 2; i < timeouts.size(); i++) {
             final long before =
                     timeouts.get(i - 1).nowNs() - timeouts.get(i - 2).nowNs();
@@ -129,142 +129,142 @@ final class SelectiveRepeatTest {
     }
 
     @Test
-    void shouldSendNothingAgainWhenNothingIsLost() {
-        final TwoEnds ends = ends("delay=10ms", 0);
-        flow(ends, 2_000);
-        ends.forNs(100 * MS);
-        assertEquals(2_000, ends.server().received().size());
-        assertEquals(0, counters(ends.client()).resent);
-        assertEquals(0, counters(ends.client()).timeouts);
-        assertEquals(0, counters(ends.client()).probesSent);
+    void shouldNotRetransmitWithoutLoss() {
+        final EndpointPair pair = pair("delay=10ms", 0);
+        flow(pair, 2_000);
+        pair.runFor(100 * MS);
+        assertEquals(2_000, pair.server().received().size());
+        assertEquals(0, counters(pair.client()).retransmitted);
+        assertEquals(0, counters(pair.client()).timeouts);
+        assertEquals(0, counters(pair.client()).probesSent);
     }
 
     @Test
-    void shouldSendNothingAgainForReorderingByTwoPlaces() {
-        final TwoEnds ends = ends("delay=10ms:reorder=1%:places=2:hold=20ms:seed=5", 0);
-        flow(ends, 2_000);
-        ends.forNs(100 * MS);
-        assertAllInOrder(ends, 2_000);
-        assertEquals(0, counters(ends.client()).resent);
-        assertTrue(counters(ends.server()).duplicate == 0);
+    void shouldNotRetransmitForReorderingDistanceOfTwo() {
+        final EndpointPair pair = pair("delay=10ms:reorder=1%:distance=2:hold=20ms:seed=5", 0);
+        flow(pair, 2_000);
+        pair.runFor(100 * MS);
+        assertAllInOrder(pair, 2_000);
+        assertEquals(0, counters(pair.client()).retransmitted);
+        assertTrue(counters(pair.server()).duplicate == 0);
     }
 
-    /** With and without a pause between the datagrams: the time threshold has to adapt as well as that of packets. */
+    /** Varies the send interval, because both the time threshold and the packet threshold must adapt. */
     @ParameterizedTest
     @ValueSource(longs = {0, 100_000, 500_000, 2_000_000})
-    void shouldSoonSendNothingAgainForReorderingByEightPlaces(final long gapNs) {
-        final TwoEnds ends = ends("delay=10ms:up.reorder=10%:up.places=8:up.hold=40ms:seed=5", 0);
+    void shouldAdaptToReorderingDistanceOfEight(final long intervalNs) {
+        final EndpointPair pair = pair("delay=10ms:up.reorder=10%:up.distance=8:up.hold=40ms:seed=5", 0);
         for (int i = 0; i < 5_000; i++) {
-            ends.until(() -> ends.send(ends.client(), 1_300) == SendStatus.ACCEPTED);
-            ends.forNs(gapNs);
+            pair.runUntil(() -> pair.send(pair.client(), 1_300) == SendStatus.ACCEPTED);
+            pair.runFor(intervalNs);
         }
-        ends.untilQuiet();
-        assertAllInOrder(ends, 5_000);
-        final long resent = counters(ends.client()).resent;
-        assertTrue(resent <= 50, () -> resent + " datagrams were sent again");
+        pair.runUntilDrained();
+        assertAllInOrder(pair, 5_000);
+        final long retransmissions = counters(pair.client()).retransmitted;
+        assertTrue(retransmissions <= 50, () -> retransmissions + " datagrams were retransmitted");
     }
 
     @Test
-    void shouldPassTheWrapOfTheWireNumbersUnderLoss() {
-        final TwoEnds ends = ends("delay=1ms:loss=10%:seed=7", -100);
-        flow(ends, 1_000);
-        ends.forNs(1_000 * MS);
-        assertAllInOrder(ends, 1_000);
-        assertTrue(ends.client().mechanism().isDrained());
+    void shouldHandleSequenceNumberWraparoundUnderLoss() {
+        final EndpointPair pair = pair("delay=1ms:loss=10%:seed=7", -100);
+        flow(pair, 1_000);
+        pair.runFor(1_000 * MS);
+        assertAllInOrder(pair, 1_000);
+        assertTrue(pair.client().protocol().isDrained());
     }
 
     @Test
-    void shouldOutliveTheLossOfAWindowUpdate() {
-        final TwoEnds ends = ends("delay=1ms", 0);
-        ends.server().stall(true);
+    void shouldRecoverFromLostWindowUpdate() {
+        final EndpointPair pair = pair("delay=1ms", 0);
+        pair.server().setStalled(true);
         int sent = 0;
-        while (ends.send(ends.client(), 1_000) == SendStatus.ACCEPTED) {
+        while (pair.send(pair.client(), 1_000) == SendStatus.ACCEPTED) {
             sent++;
-            ends.forNs(MS);
+            pair.runFor(MS);
         }
         assertTrue(sent >= WINDOW);
-        ends.forNs(500 * MS);
-        ends.watch((from, type, datagram) -> from != ends.server());
-        ends.server().stall(false);
-        ends.deliver(ends.server());
-        ends.forNs(50 * MS);
-        ends.watch((from, type, datagram) -> true);
-        ends.forNs(2_000 * MS);
-        assertEquals(sent, ends.server().received().size());
-        assertTrue(ends.client().mechanism().isDrained());
-        assertTrue(counters(ends.client()).probesSent > 0);
+        pair.runFor(500 * MS);
+        pair.setFilter((from, type, datagram) -> from != pair.server());
+        pair.server().setStalled(false);
+        pair.deliver(pair.server());
+        pair.runFor(50 * MS);
+        pair.setFilter((from, type, datagram) -> true);
+        pair.runFor(2_000 * MS);
+        assertEquals(sent, pair.server().received().size());
+        assertTrue(pair.client().protocol().isDrained());
+        assertTrue(counters(pair.client()).probesSent > 0);
     }
 
     @Test
-    void shouldMoveALongMessageInPieces() {
-        final TwoEnds ends = ends("delay=1ms:loss=5%:seed=11", 0);
+    void shouldSegmentLargeMessages() {
+        final EndpointPair pair = pair("delay=1ms:loss=5%:seed=11", 0);
         for (int i = 0; i < 20; i++) {
-            while (ends.send(ends.client(), 64 << 10) != SendStatus.ACCEPTED) {
-                ends.forNs(MS);
+            while (pair.send(pair.client(), 64 << 10) != SendStatus.ACCEPTED) {
+                pair.runFor(MS);
             }
         }
-        ends.forNs(3_000 * MS);
-        assertAllInOrder(ends, 20);
+        pair.runFor(3_000 * MS);
+        assertAllInOrder(pair, 20);
     }
 
     @Test
-    void shouldCarryAcknowledgementsWithAnswers() {
-        final TwoEnds ends = ends("delay=1ms", 0);
-        ends.server().onMessage(() -> ends.send(ends.server(), 100));
+    void shouldPiggybackAcksOnResponses() {
+        final EndpointPair pair = pair("delay=1ms", 0);
+        pair.server().onMessage(() -> pair.send(pair.server(), 100));
         for (int i = 0; i < 100; i++) {
             final int due = i + 1;
-            ends.send(ends.client(), 100);
-            ends.until(() -> ends.client().received().size() == due);
+            pair.send(pair.client(), 100);
+            pair.runUntil(() -> pair.client().received().size() == due);
         }
-        assertEquals(0, counters(ends.server()).acknowledgementsSent);
-        assertEquals(0, counters(ends.client()).acknowledgementsSent);
+        assertEquals(0, counters(pair.server()).acksSent);
+        assertEquals(0, counters(pair.client()).acksSent);
     }
 
     @Test
-    void shouldIgnoreAnAcknowledgementOfWhatWasNeverSent() {
-        final TwoEnds ends = ends("delay=1ms", 0);
-        ends.watch((from, type, datagram) -> type != SelectiveWire.ACK);
-        ends.send(ends.client(), 100);
-        ends.forNs(MS / 2);
+    void shouldIgnoreAckOfUnsentSegment() {
+        final EndpointPair pair = pair("delay=1ms", 0);
+        pair.setFilter((from, type, datagram) -> type != SelectiveCodec.ACK);
+        pair.send(pair.client(), 100);
+        pair.runFor(MS / 2);
         final byte[] body = new byte[16];
         final UnsafeBuffer ack = new UnsafeBuffer(body);
-        ack.putInt(SelectiveWire.ACK_CREDIT, WINDOW);
-        ack.putInt(SelectiveWire.RANGES, 0);
-        ack.putInt(SelectiveWire.RANGES + 4, 1_000);
-        final SelectiveMachine machine = (SelectiveMachine) ends.client().mechanism();
-        assertEquals(false, ends.inject(ends.client(), SelectiveWire.ACK, 0, body));
-        assertEquals(false, machine.isDrained());
+        ack.putInt(SelectiveCodec.ACK_CREDIT_OFFSET, WINDOW);
+        ack.putInt(SelectiveCodec.RANGES_OFFSET, 0);
+        ack.putInt(SelectiveCodec.RANGES_OFFSET + 4, 1_000);
+        final SelectiveProtocol protocol = (SelectiveProtocol) pair.client().protocol();
+        assertEquals(false, pair.inject(pair.client(), SelectiveCodec.ACK, 0, body));
+        assertEquals(false, protocol.isDrained());
     }
 
     @Test
-    void shouldKeepTheClosedLoopsPercentile99UnderThreeRoundTripsAtOnePercentLoss() {
-        final TwoEnds ends = ends(SelectiveRepeat.withDefaults(), "delay=1ms:loss=1%:seed=99", 0);
-        ends.server().onMessage(() -> ends.send(ends.server(), 100));
+    void shouldKeepClosedLoopP99BelowThreeRttsAtOnePercentLoss() {
+        final EndpointPair pair = pair(SelectiveRepeat.withDefaults(), "delay=1ms:loss=1%:seed=99", 0);
+        pair.server().onMessage(() -> pair.send(pair.server(), 100));
         final int rounds = 20_000;
-        final long[] tookNs = new long[rounds];
+        final long[] elapsedNs = new long[rounds];
         for (int i = 0; i < rounds; i++) {
             final int due = i + 1;
-            final long sentNs = ends.nowNs();
-            ends.send(ends.client(), 100);
-            ends.until(() -> ends.client().received().size() == due);
-            tookNs[i] = ends.nowNs() - sentNs;
+            final long sentNs = pair.nowNs();
+            pair.send(pair.client(), 100);
+            pair.runUntil(() -> pair.client().received().size() == due);
+            elapsedNs[i] = pair.nowNs() - sentNs;
         }
-        Arrays.sort(tookNs);
-        final long p99Ns = tookNs[rounds * 99 / 100];
-        assertTrue(p99Ns < 6 * MS, () -> "p99 " + p99Ns + " ns, p99.9 " + tookNs[rounds * 999 / 1_000] + " ns");
-        assertEquals(2 * MS, tookNs[rounds / 2]);
+        Arrays.sort(elapsedNs);
+        final long p99Ns = elapsedNs[rounds * 99 / 100];
+        assertTrue(p99Ns < 6 * MS, () -> "p99 " + p99Ns + " ns, p99.9 " + elapsedNs[rounds * 999 / 1_000] + " ns");
+        assertEquals(2 * MS, elapsedNs[rounds / 2]);
     }
 
     @Test
-    void shouldAcknowledgeWhatThePeerCanTellApartHoweverLongAFlowWithoutLossWas() {
+    void shouldKeepAckRangesUnambiguousInLongLosslessFlow() {
         final UnsafeBuffer ack = new UnsafeBuffer(new byte[512]);
         final int[] ackBytes = {0};
-        final DatagramSender carrier = new DatagramSender() {
+        final ProtocolContext output = new ProtocolContext() {
             @Override
             public boolean send(
-                    final byte type, final int flags, final Memory memory, final int offset, final int length) {
-                ackBytes[0] = length - Wire.HEADER_BYTES;
-                ack.putBytes(0, memory.view(), offset + Wire.HEADER_BYTES, ackBytes[0]);
+                    final byte type, final int flags, final DatagramBuffer memory, final int offset, final int length) {
+                ackBytes[0] = length - DatagramHeaderCodec.HEADER_BYTES;
+                ack.putBytes(0, memory.view(), offset + DatagramHeaderCodec.HEADER_BYTES, ackBytes[0]);
                 return true;
             }
 
@@ -278,30 +278,32 @@ final class SelectiveRepeatTest {
                 throw new AssertionError(reason);
             }
         };
-        final long first = WireNumber.first(0);
-        final MechanismSettings settings = new MechanismSettings(1_000, 1_472, WINDOW, false, false, first, first, MS);
-        final ReliabilityProtocol machine = new SelectiveRepeat(OPTIONS)
-                .create(new MechanismContext(
-                        settings, carrier, new ArqCounters(), (nowNs, event, number, sequence, length) -> {}));
-        final byte[] body = new byte[SelectiveWire.DATA_BYTES + 5];
+        final long first = SequenceNumbers.initial(0);
+        final ProtocolSettings settings = new ProtocolSettings(1_000, 1_472, WINDOW, false, false, first, first, MS);
+        final ReliabilityProtocol protocol = new SelectiveRepeat(OPTIONS)
+                .create(new ProtocolEnvironment(
+                        settings, output, new ArqCounters(), (nowNs, event, number, sequence, length) -> {}));
+        final byte[] body = new byte[SelectiveCodec.DATA_BYTES + 5];
         final UnsafeBuffer data = new UnsafeBuffer(body);
-        data.putInt(SelectiveWire.CREDIT, WINDOW);
-        data.putInt(SelectiveWire.DATA_BYTES, 1);
+        data.putInt(SelectiveCodec.CREDIT_OFFSET, WINDOW);
+        data.putInt(SelectiveCodec.DATA_BYTES, 1);
         long packet = first;
-        for (int piece = 0; piece < 9; piece++) {
-            data.putInt(SelectiveWire.PACKET, (int) packet);
-            data.putInt(SelectiveWire.PIECE, piece);
-            final UnsafeBuffer datagram = TwoEnds.datagram(SelectiveWire.DATA, 0, body);
-            assertTrue(machine.onDatagram(datagram, 0, datagram.capacity(), piece * MS));
-            machine.onTime(piece * MS + OPTIONS.maxAckDelayNs());
+        for (int segment = 0; segment < 9; segment++) {
+            data.putInt(SelectiveCodec.PACKET_NUMBER_OFFSET, (int) packet);
+            data.putInt(SelectiveCodec.SEQUENCE_OFFSET, segment);
+            final UnsafeBuffer datagram = EndpointPair.datagram(SelectiveCodec.DATA, 0, body);
+            assertTrue(protocol.onDatagram(datagram, 0, datagram.capacity(), segment * MS));
+            protocol.onTimer(segment * MS + OPTIONS.maxAckDelayNs());
             long above = packet + 1;
-            for (int at = SelectiveWire.RANGES; at < ackBytes[0]; at += SelectiveWire.RANGE_BYTES) {
-                final long high = WireNumber.expand(ack.getInt(at + Integer.BYTES), packet + 1);
-                final long low = WireNumber.expand(ack.getInt(at), packet + 1);
+            for (int at = SelectiveCodec.RANGES_OFFSET; at < ackBytes[0]; at += SelectiveCodec.RANGE_BYTES) {
+                final long high = SequenceNumbers.expand(ack.getInt(at + Integer.BYTES), packet + 1);
+                final long low = SequenceNumbers.expand(ack.getInt(at), packet + 1);
                 assertTrue(low <= high && high < above && low >= first, "range " + low + " to " + high);
                 above = low;
             }
-            assertEquals(packet, WireNumber.expand(ack.getInt(SelectiveWire.RANGES + Integer.BYTES), packet + 1));
+            assertEquals(
+                    packet,
+                    SequenceNumbers.expand(ack.getInt(SelectiveCodec.RANGES_OFFSET + Integer.BYTES), packet + 1));
             packet += 1 << 29;
         }
     }

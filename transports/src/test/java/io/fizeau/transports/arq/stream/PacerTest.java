@@ -15,7 +15,7 @@ class PacerTest {
     private static final long SECOND = 1_000_000_000;
 
     @Test
-    void shouldLetABurstGoAtOnceAndThenKeepTheRate() {
+    void shouldAllowBurstAndThenKeepRate() {
         final Pacer pacer = new Pacer(0, 1_000_000, 3_000);
         for (int i = 0; i < 2; i++) {
             assertThat(pacer.nextSendNs(0, 1_500)).isZero();
@@ -28,7 +28,7 @@ class PacerTest {
     }
 
     @Test
-    void shouldSaveNoMoreThanABurst() {
+    void shouldCapTokensAtBurstSize() {
         final Pacer pacer = new Pacer(0, 1_000_000, 3_000);
         pacer.onSent(0, 3_000);
         pacer.onSent(3_600 * SECOND, 3_000);
@@ -37,7 +37,7 @@ class PacerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {3, 1_000_003, 7_777_777, 123_456_789, 12_345_678_901L})
-    void shouldNotDriftHoweverTheRateDivides(final long rate) {
+    void shouldNotDriftAtAnyRate(final long rate) {
         final int bytes = 1_471;
         final int burst = 2 * bytes;
         final Pacer pacer = new Pacer(0, rate, burst);
@@ -54,13 +54,13 @@ class PacerTest {
     }
 
     @Test
-    void shouldNotLimitAtTheGreatestRate() {
+    void shouldNotPaceAtUnlimitedRate() {
         final Pacer pacer = new Pacer(0, Pacer.UNLIMITED, 1);
         for (int i = 0; i < 1_000; i++) {
             assertThat(pacer.nextSendNs(5, Integer.MAX_VALUE)).isEqualTo(5);
             pacer.onSent(5, Integer.MAX_VALUE);
         }
-        pacer.onRate(5, 1_000);
+        pacer.setRate(5, 1_000);
         assertThat(pacer.nextSendNs(5, 1)).as("the bucket is still full").isEqualTo(5);
         pacer.onSent(5, 1);
         assertThat(pacer.nextSendNs(5, 1)).isEqualTo(1_000_005);
@@ -70,13 +70,13 @@ class PacerTest {
     void shouldCountTheTimeBeforeAChangeAtTheOldRate() {
         final Pacer pacer = new Pacer(0, 1_000, 10_000);
         pacer.onSent(0, 10_000);
-        pacer.onRate(SECOND, 2_000_000);
+        pacer.setRate(SECOND, 2_000_000);
         assertThat(pacer.nextSendNs(SECOND, 1_000)).as("saved at the old rate").isEqualTo(SECOND);
         assertThat(pacer.nextSendNs(SECOND, 3_000)).isEqualTo(SECOND + 1_000_000);
     }
 
     @Test
-    void shouldMakeOthersWaitForWhatWentBeforeItsTime() {
+    void shouldDelayLaterDatagramsAfterEarlySend() {
         final Pacer pacer = new Pacer(0, 1_000_000, 1_000);
         pacer.onSent(0, 1_000);
         pacer.onSent(0, 1_000);
@@ -93,7 +93,7 @@ class PacerTest {
     }
 
     @Test
-    void shouldNotOverflowWithAGreatDebtAtASmallRate() {
+    void shouldNotOverflowWithLargeDebtAtLowRate() {
         final Pacer pacer = new Pacer(0, 0, Pacer.MAX_BURST_BYTES);
         for (int i = 0; i < 100; i++) {
             pacer.onSent(0, Integer.MAX_VALUE);
@@ -104,30 +104,30 @@ class PacerTest {
     }
 
     @Test
-    void shouldFillTheBucketWhenTheProductOfTimeAndRateOverflowsToNothing() {
+    void shouldFillBucketWhenTokenProductOverflowsToZero() {
         final Pacer pacer = new Pacer(0, 1L << 32, 1_000);
         pacer.onSent(0, 1_000);
         assertThat(pacer.nextSendNs(1L << 32, 1_000)).isEqualTo(1L << 32);
     }
 
     @Test
-    void shouldCountFromTheLastDatagramWhenAskedForATimeBeforeIt() {
+    void shouldCountFromLastSendWhenQueriedForEarlierTime() {
         final Pacer pacer = new Pacer(0, 1_000_000, 1_000);
         pacer.onSent(5_000, 1_000);
         assertThat(pacer.nextSendNs(2_000, 1_000)).isEqualTo(1_005_000);
     }
 
     @Test
-    void shouldRefuseABurstOutOfRange() {
+    void shouldRejectABurstOutOfRange() {
         for (final int burst : new int[] {0, -1, Pacer.MAX_BURST_BYTES + 1}) {
             assertThatThrownBy(() -> new Pacer(0, 1, burst)).isInstanceOf(TransportException.class);
         }
     }
 
-    /** An obedient sender at random times, its clock starting anywhere, also shortly before it wraps. */
+    /** Uses a conforming sender with random send times and clock origins, including just before wraparound. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void shouldNeverLetMoreThanTheRateAndABurstThroughInAnyInterval(final long seed) {
+    void shouldNeverExceedRatePlusBurst(final long seed) {
         final Random random = new Random(seed);
         final int burst = random.nextInt(1_500, 50_000);
         final long rate = random.nextLong(1, 1L << random.nextInt(10, 38));
@@ -161,10 +161,10 @@ class PacerTest {
         }
     }
 
-    /** The same bucket in whole numbers without limits, under random changes of the rate and datagrams that do not wait. */
+    /** Compares with a BigInteger token bucket under random rate changes and early sends. */
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14})
-    void shouldAgreeWithABucketOfAnyPrecision(final long seed) {
+    void shouldMatchArbitraryPrecisionBucket(final long seed) {
         final Random random = new Random(seed);
         final int burst = random.nextInt(1_000, 1_000_000);
         final BigInteger capacity = BigInteger.valueOf(burst).multiply(BILLION);
@@ -189,7 +189,7 @@ class PacerTest {
             }
             if (random.nextInt(10) == 0) {
                 rate = random.nextLong(1, 1L << random.nextInt(1, 63));
-                pacer.onRate(nowNs, rate);
+                pacer.setRate(nowNs, rate);
             }
         }
     }

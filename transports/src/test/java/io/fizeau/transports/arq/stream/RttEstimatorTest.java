@@ -31,7 +31,7 @@ class RttEstimatorTest {
     }
 
     @Test
-    void shouldReplaceTheInitialRoundTripByTheFirstSampleAndSubtractNoDelayFromIt() {
+    void shouldUseFirstSampleWithoutAckDelayAdjustment() {
         rtt.onSample(100 * MS, 20 * MS, MAX_ACK_DELAY);
         assertThat(rtt.hasSample()).isTrue();
         check(100, 100, 100, 50);
@@ -43,19 +43,19 @@ class RttEstimatorTest {
         // 140 - 20: variation 3/4 50 + 1/4 20, smoothed 100 + 20/8.
         rtt.onSample(140 * MS, 20 * MS, MAX_ACK_DELAY);
         check(140, 100, 102.5, 42.5);
-        // 110 - 20 is below the least, so 110: 3/4 42.5 + 1/4 7.5, 102.5 + 7.5/8.
+        // 110 - 20 is below the min RTT, so 110: 3/4 42.5 + 1/4 7.5, 102.5 + 7.5/8.
         rtt.onSample(110 * MS, 20 * MS, MAX_ACK_DELAY);
         check(110, 100, 103.4375, 33.75);
-        // Of 60 the 25 allowed are believed, so 175: 3/4 33.75 + 1/4 71.5625, 103.4375 + 71.5625/8.
+        // The ACK delay of 60 is capped at 25, so 175: 3/4 33.75 + 1/4 71.5625, 103.4375 + 71.5625/8.
         rtt.onSample(200 * MS, 60 * MS, MAX_ACK_DELAY);
         check(200, 100, 112.3828125, 43.203125);
-        // A new least: 3/4 43.203125 + 1/4 32.3828125, 112.3828125 - 32.3828125/8.
+        // A new min RTT: 3/4 43.203125 + 1/4 32.3828125, 112.3828125 - 32.3828125/8.
         rtt.onSample(80 * MS, 10 * MS, MAX_ACK_DELAY);
         check(80, 80, 108.3349609375, 40.498046875);
     }
 
     @Test
-    void shouldSubtractTheDelayUpToTheLeastRoundTripExactly() {
+    void shouldSubtractAckDelayDownToMinRtt() {
         rtt.onSample(100 * MS, 0, MAX_ACK_DELAY);
         rtt.onSample(120 * MS, 20 * MS, MAX_ACK_DELAY);
         check(120, 100, 100, 37.5);
@@ -64,7 +64,7 @@ class RttEstimatorTest {
     }
 
     @Test
-    void shouldNotBelieveANegativeDelayOrARoundTripBelowZero() {
+    void shouldClampNegativeAckDelayAndSample() {
         rtt.onSample(100 * MS, 0, MAX_ACK_DELAY);
         rtt.onSample(100 * MS, -50 * MS, MAX_ACK_DELAY);
         check(100, 100, 100, 37.5);
@@ -74,7 +74,7 @@ class RttEstimatorTest {
     }
 
     @Test
-    void shouldForgetAllAtAReset() {
+    void shouldDiscardSamplesOnReset() {
         rtt.onSample(100 * MS, 0, MAX_ACK_DELAY);
         rtt.onSample(50 * MS, 0, MAX_ACK_DELAY);
         rtt.reset();
@@ -85,10 +85,10 @@ class RttEstimatorTest {
     }
 
     @Test
-    void shouldStartTheLeastAnewFromTheLatest() {
+    void shouldResetMinRttToLatestSample() {
         rtt.onSample(50 * MS, 0, MAX_ACK_DELAY);
         rtt.onSample(200 * MS, 0, MAX_ACK_DELAY);
-        rtt.restartMinimum();
+        rtt.resetMinRtt();
         assertThat(rtt.minNs()).isEqualTo(200 * MS);
         rtt.onSample(150 * MS, 0, MAX_ACK_DELAY);
         assertThat(rtt.minNs()).isEqualTo(150 * MS);
@@ -123,20 +123,20 @@ class RttEstimatorTest {
         final Random random = new Random(seed);
         double smoothed = 0;
         double variation = 0;
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         for (int i = 0; i < 2_000; i++) {
             final long sample = random.nextLong(1, 1L << random.nextInt(1, 40));
             final long delay = random.nextLong(0, 50 * MS);
             rtt.onSample(sample, delay, MAX_ACK_DELAY);
-            least = Math.min(least, sample);
-            final long believed = Math.min(delay, MAX_ACK_DELAY);
-            final double adjusted = sample < least + believed ? sample : sample - believed;
+            min = Math.min(min, sample);
+            final long cappedDelay = Math.min(delay, MAX_ACK_DELAY);
+            final double adjusted = sample < min + cappedDelay ? sample : sample - cappedDelay;
             variation = i == 0 ? sample / 2.0 : 0.75 * variation + 0.25 * Math.abs(smoothed - adjusted);
             smoothed = i == 0 ? sample : 0.875 * smoothed + 0.125 * adjusted;
 
             assertThat(rtt.smoothedNs()).isCloseTo((long) smoothed, ROUNDING);
             assertThat(rtt.variationNs()).isCloseTo((long) variation, ROUNDING);
-            assertThat(rtt.minNs()).isEqualTo(least);
+            assertThat(rtt.minNs()).isEqualTo(min);
             final long granularity = random.nextLong(0, 10 * MS);
             assertThat(rtt.probeTimeoutNs(granularity, MAX_ACK_DELAY))
                     .isCloseTo(
@@ -153,7 +153,7 @@ class RttEstimatorTest {
 
     /** A message lost once, in a steady flow without gaps, is delivered half a round trip after it counts as lost. */
     @Test
-    void shouldDetectLossWhenTheTheoryOfTheTimeThresholdSays() {
+    void shouldMatchTimeThresholdModel() {
         for (final long roundTrip : new long[] {100_000, 800_000, 8 * MS, 80 * MS}) {
             final RttEstimator steady = new RttEstimator(MS);
             for (int i = 0; i < 10; i++) {
@@ -177,7 +177,7 @@ class RttEstimatorTest {
     }
 
     @Test
-    void shouldRefuseAnInitialRoundTripOfNothing() {
+    void shouldRejectZeroInitialRtt() {
         assertThatThrownBy(() -> new RttEstimator(0))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("initialNs=0");

@@ -1,148 +1,155 @@
 package io.fizeau.transports.arq.virtual;
 
-import io.fizeau.transports.datagram.session.Memory;
-import io.fizeau.transports.datagram.session.Wire;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Makes datagrams that no honest peer sent, many of them out of ones that one did send. */
+/** Generates forged datagrams, mostly by mutating captured ones. */
 final class DatagramForger {
-    private static final int MOST_LEARNED = 64;
-    private static final int FIRST_LEARNED = 16;
-    private static final int LONGEST_RANDOM = 200;
-    private static final int CONNECTION = 8;
-    private static final Wire WIRE = new Wire();
+    private static final int MAX_CORPUS_SIZE = 64;
+    private static final int HANDSHAKE_CORPUS_SIZE = 16;
+    private static final int MAX_RANDOM_LENGTH = 200;
+    private static final int CONNECTION_ID_OFFSET = 8;
+    private static final DatagramHeaderCodec WIRE = new DatagramHeaderCodec();
 
     private final byte protocol;
-    private final Dice dice;
-    private final List<byte[]> learned = new ArrayList<>();
+    private final SeededRandom random;
+    private final List<byte[]> corpus = new ArrayList<>();
     private int next;
 
-    DatagramForger(final byte protocol, final Dice dice) {
+    DatagramForger(final byte protocol, final SeededRandom random) {
         this.protocol = protocol;
-        this.dice = dice;
+        this.random = random;
     }
 
-    /** Keeps the first ones, of the opening, and the latest ones. */
-    void learn(final byte[] datagram) {
-        if (learned.size() < MOST_LEARNED) {
-            learned.add(datagram);
+    /** Adds a datagram to the corpus, which retains the handshake and the most recent datagrams. */
+    void addToCorpus(final byte[] datagram) {
+        if (corpus.size() < MAX_CORPUS_SIZE) {
+            corpus.add(datagram);
         } else {
-            learned.set(FIRST_LEARNED + next++ % (MOST_LEARNED - FIRST_LEARNED), datagram);
+            corpus.set(HANDSHAKE_CORPUS_SIZE + next++ % (MAX_CORPUS_SIZE - HANDSHAKE_CORPUS_SIZE), datagram);
         }
     }
 
-    /** One whose checksum is wrong, or that is none of this protocol; never one that passes. */
-    byte[] broken() {
-        final byte[] datagram = switch (learned.isEmpty() ? 0 : dice.below(4)) {
-            case 0 -> random();
-            case 1 -> Arrays.copyOf(one(), dice.below(one().length));
-            default -> flipped(one());
+    /** Returns a datagram that fails validation, with a wrong checksum or a foreign header. */
+    byte[] corrupt() {
+        final byte[] datagram = switch (corpus.isEmpty() ? 0 : random.nextInt(4)) {
+            case 0 -> randomBytes();
+            case 1 -> Arrays.copyOf(pickFromCorpus(), random.nextInt(pickFromCorpus().length));
+            default -> flipBits(pickFromCorpus());
         };
-        if (isWhole(datagram)) {
-            datagram[dice.between(0, Wire.HEADER_BYTES - 1)] ^= (byte) (1 << dice.below(8));
+        if (isValid(datagram)) {
+            datagram[random.nextIntBetween(0, DatagramHeaderCodec.HEADER_BYTES - 1)] ^= (byte) (1 << random.nextInt(8));
         }
         return datagram;
     }
 
-    /** One with a good checksum, and whatever in it. */
-    byte[] sealed() {
-        byte[] datagram = switch (learned.isEmpty() ? 0 : dice.below(7)) {
-            case 0 -> Arrays.copyOf(random(), Wire.HEADER_BYTES + dice.below(LONGEST_RANDOM));
-            case 1 -> Arrays.copyOf(one(), Wire.HEADER_BYTES + dice.below(one().length));
-            case 2 -> withField(one());
-            case 3 -> withField(withField(one()));
-            case 4 -> one();
-            default -> flipped(one());
+    /** Returns a datagram with a valid checksum and arbitrary content. */
+    byte[] withValidChecksum() {
+        byte[] datagram = switch (corpus.isEmpty() ? 0 : random.nextInt(7)) {
+            case 0 ->
+                Arrays.copyOf(randomBytes(), DatagramHeaderCodec.HEADER_BYTES + random.nextInt(MAX_RANDOM_LENGTH));
+            case 1 ->
+                Arrays.copyOf(
+                        pickFromCorpus(), DatagramHeaderCodec.HEADER_BYTES + random.nextInt(pickFromCorpus().length));
+            case 2 -> mutateField(pickFromCorpus());
+            case 3 -> mutateField(mutateField(pickFromCorpus()));
+            case 4 -> pickFromCorpus();
+            default -> flipBits(pickFromCorpus());
         };
-        datagram = datagram.length < Wire.HEADER_BYTES ? Arrays.copyOf(datagram, Wire.HEADER_BYTES) : datagram;
-        if (!learned.isEmpty() && !dice.isOneIn(8)) {
-            System.arraycopy(one(), CONNECTION, datagram, CONNECTION, Long.BYTES);
+        datagram = datagram.length < DatagramHeaderCodec.HEADER_BYTES
+                ? Arrays.copyOf(datagram, DatagramHeaderCodec.HEADER_BYTES)
+                : datagram;
+        if (!corpus.isEmpty() && !random.isOneIn(8)) {
+            System.arraycopy(pickFromCorpus(), CONNECTION_ID_OFFSET, datagram, CONNECTION_ID_OFFSET, Long.BYTES);
         }
-        if (dice.isOneIn(4)) {
-            datagram[2] = (byte) (dice.isOneIn(2) ? dice.between(16, 24) : dice.below(256));
+        if (random.isOneIn(4)) {
+            datagram[2] = (byte) (random.isOneIn(2) ? random.nextIntBetween(16, 24) : random.nextInt(256));
         }
-        seal(datagram, protocol);
+        fixChecksum(datagram, protocol);
         return datagram;
     }
 
     byte[] any() {
-        return dice.isOneIn(2) ? broken() : sealed();
+        return random.isOneIn(2) ? corrupt() : withValidChecksum();
     }
 
-    private byte[] one() {
-        return learned.get(dice.below(learned.size())).clone();
+    private byte[] pickFromCorpus() {
+        return corpus.get(random.nextInt(corpus.size())).clone();
     }
 
-    private byte[] random() {
-        final byte[] bytes = new byte[dice.below(LONGEST_RANDOM)];
+    private byte[] randomBytes() {
+        final byte[] bytes = new byte[random.nextInt(MAX_RANDOM_LENGTH)];
         for (int i = 0; i < bytes.length; i++) {
-            bytes[i] = (byte) dice.next();
+            bytes[i] = (byte) random.nextLong();
         }
         return bytes;
     }
 
-    private byte[] flipped(final byte[] datagram) {
-        for (int i = dice.between(1, 3); i > 0; i--) {
-            datagram[dice.below(datagram.length)] ^= (byte) (1 << dice.below(8));
+    private byte[] flipBits(final byte[] datagram) {
+        for (int i = random.nextIntBetween(1, 3); i > 0; i--) {
+            datagram[random.nextInt(datagram.length)] ^= (byte) (1 << random.nextInt(8));
         }
         return datagram;
     }
 
-    /** A number in the body becomes another one: the next or the last, an extreme, or any. */
-    private byte[] withField(final byte[] datagram) {
-        if (datagram.length >= Wire.HEADER_BYTES + Integer.BYTES) {
+    /** Replaces an int in the body with a nearby, extreme or random value. */
+    private byte[] mutateField(final byte[] datagram) {
+        if (datagram.length >= DatagramHeaderCodec.HEADER_BYTES + Integer.BYTES) {
             final UnsafeBuffer view = new UnsafeBuffer(datagram);
-            final int fields = (datagram.length - Wire.HEADER_BYTES) / Short.BYTES - 1;
-            final int at = Wire.HEADER_BYTES + Short.BYTES * dice.below(Math.min(fields, 16));
-            final int was = view.getInt(at, ByteOrder.LITTLE_ENDIAN);
+            final int fields = (datagram.length - DatagramHeaderCodec.HEADER_BYTES) / Short.BYTES - 1;
+            final int at = DatagramHeaderCodec.HEADER_BYTES + Short.BYTES * random.nextInt(Math.min(fields, 16));
+            final int value = view.getInt(at, ByteOrder.LITTLE_ENDIAN);
             view.putInt(
                     at,
-                    switch (dice.below(6)) {
-                        case 0 -> was + 1;
-                        case 1 -> was - 1;
-                        case 2 -> was + dice.between(-100, 100);
-                        case 3 -> was ^ Integer.MIN_VALUE;
-                        case 4 -> dice.isOneIn(2) ? 0 : -1;
-                        default -> (int) dice.next();
+                    switch (random.nextInt(6)) {
+                        case 0 -> value + 1;
+                        case 1 -> value - 1;
+                        case 2 -> value + random.nextIntBetween(-100, 100);
+                        case 3 -> value ^ Integer.MIN_VALUE;
+                        case 4 -> random.isOneIn(2) ? 0 : -1;
+                        default -> (int) random.nextLong();
                     },
                     ByteOrder.LITTLE_ENDIAN);
         }
         return datagram;
     }
 
-    private boolean isWhole(final byte[] datagram) {
-        return WIRE.check(memory(datagram), 0, datagram.length, protocol) == Wire.Check.GOOD;
+    private boolean isValid(final byte[] datagram) {
+        return WIRE.validate(memory(datagram), 0, datagram.length, protocol)
+                == DatagramHeaderCodec.DatagramValidity.VALID;
     }
 
-    static void putConnection(final byte[] datagram, final long connectionId) {
-        new UnsafeBuffer(datagram).putLong(CONNECTION, connectionId, ByteOrder.LITTLE_ENDIAN);
+    static void putConnectionId(final byte[] datagram, final long connectionId) {
+        new UnsafeBuffer(datagram).putLong(CONNECTION_ID_OFFSET, connectionId, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Makes the checksum right. */
-    static void seal(final byte[] datagram) {
-        seal(datagram, datagram[1]);
+    /** Recomputes the checksum. */
+    static void fixChecksum(final byte[] datagram) {
+        fixChecksum(datagram, datagram[1]);
     }
 
-    private static void seal(final byte[] datagram, final byte protocol) {
-        final Memory memory = memory(datagram);
+    private static void fixChecksum(final byte[] datagram, final byte protocol) {
+        final DatagramBuffer memory = memory(datagram);
         final UnsafeBuffer view = memory.view();
-        WIRE.seal(
+        WIRE.writeHeader(
                 memory,
                 0,
                 datagram.length,
                 protocol,
-                Wire.type(view, 0),
-                Wire.flags(view, 0),
-                Wire.connectionId(view, 0));
+                DatagramHeaderCodec.type(view, 0),
+                DatagramHeaderCodec.flags(view, 0),
+                DatagramHeaderCodec.connectionId(view, 0));
         view.getBytes(0, datagram);
     }
 
-    private static Memory memory(final byte[] datagram) {
-        final Memory memory = Memory.onHeap(Math.max(Wire.HEADER_BYTES, datagram.length));
+    private static DatagramBuffer memory(final byte[] datagram) {
+        final DatagramBuffer memory =
+                DatagramBuffer.onHeap(Math.max(DatagramHeaderCodec.HEADER_BYTES, datagram.length));
         memory.view().putBytes(0, datagram);
         return memory;
     }

@@ -1,7 +1,7 @@
 package io.fizeau.transports.arq.virtual;
 
-import io.fizeau.transports.datagram.session.DatagramSender;
 import io.fizeau.transports.datagram.session.DatagramTrace;
+import io.fizeau.transports.datagram.session.ProtocolContext;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How much an object holds: the lengths of all arrays and the sizes of all collections that are reached from it. */
+/** The size of an object graph: the total number of elements in all reachable arrays and collections. */
 final class Footprint {
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final ArrayDeque<Object> toVisit = new ArrayDeque<>();
@@ -24,7 +24,7 @@ final class Footprint {
 
     private Footprint() {}
 
-    /** The count; what leads back to the session and to the test is left out. */
+    /** Returns the element count, without following references to the session or the test. */
     static long of(final Object root) {
         final Footprint footprint = new Footprint();
         footprint.add(root);
@@ -34,7 +34,7 @@ final class Footprint {
         return footprint.elements;
     }
 
-    /** What objects of a class say of themselves that are reached from another. */
+    /** Returns the string forms of all reachable objects of the named class. */
     static List<String> textsOf(final Object root, final String simpleName) {
         final Footprint footprint = new Footprint();
         footprint.add(root);
@@ -51,7 +51,7 @@ final class Footprint {
 
     private void add(final @Nullable Object object) {
         if (object != null
-                && !(object instanceof DatagramSender)
+                && !(object instanceof ProtocolContext)
                 && !(object instanceof DatagramTrace)
                 && !(object instanceof Enum)
                 && !object.getClass().isHidden() // a lambda: it leads to the test

@@ -1,26 +1,31 @@
 package io.fizeau.transports.arq.virtual;
 
-import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.mutation.MutatedSource;
 
 /**
- * A mechanism with one fault, put into a copy of its source.
+ * A protocol with one fault injected into a copy of its source.
  *
- * @param fault what is wrong.
- * @param kind the mechanism, which is made {@code withDefaults}.
- * @param file the source, below the package of all mechanisms.
- * @param original what is replaced; stands in the source once.
- * @param replacement what stands there instead.
+ * @param fault a description of the fault.
+ * @param kind the protocol class, instantiated through {@code withDefaults}.
+ * @param file the source file, relative to the {@code arq} package.
+ * @param original the source text to replace, which must occur exactly once.
+ * @param replacement the faulty source text.
  */
-record Mutant(String fault, Class<? extends MechanismKind> kind, String file, String original, String replacement) {
-    private static final String MECHANISMS = "io.fizeau.transports.arq.";
+record Mutant(
+        String fault,
+        Class<? extends ReliabilityProtocolFactory> kind,
+        String file,
+        String original,
+        String replacement) {
+    private static final String ARQ_PACKAGE = "io.fizeau.transports.arq.";
 
-    /** The mechanism with its fault. */
-    MechanismKind load() {
-        final String className = MECHANISMS + file.replace(".java", "").replace('/', '.');
+    /** Compiles and loads the mutated protocol. */
+    ReliabilityProtocolFactory load() {
+        final String className = ARQ_PACKAGE + file.replace(".java", "").replace('/', '.');
         try {
-            return (MechanismKind) new MutatedSource(className, original, replacement)
-                    .load(name -> name.startsWith(MECHANISMS) && !name.startsWith(Mutant.class.getPackageName()))
+            return (ReliabilityProtocolFactory) new MutatedSource(className, original, replacement)
+                    .load(name -> name.startsWith(ARQ_PACKAGE) && !name.startsWith(Mutant.class.getPackageName()))
                     .loadClass(kind.getName())
                     .getMethod("withDefaults")
                     .invoke(null);

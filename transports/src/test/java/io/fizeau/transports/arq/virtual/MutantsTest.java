@@ -8,33 +8,33 @@ import io.fizeau.transports.arq.cumulative.StopAndWaitTransport.StopAndWait;
 import io.fizeau.transports.arq.nak.ForwardErrorCorrection;
 import io.fizeau.transports.arq.nak.NakTransport.NakBased;
 import io.fizeau.transports.arq.selective.SelectiveRepeat;
-import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** That this package finds faults: mechanisms into which one was put must not get through. */
+/** Mutation tests: the scenarios and schedules of this package must detect each injected fault. */
 class MutantsTest {
     private static final int SCHEDULES = 300;
 
-    /** A sender that sends beyond the credit, with which an honest receiver must do. */
-    private static Mutant greedy(final Class<? extends MechanismKind> kind) {
+    /** Returns a sender that ignores flow control, which a correct receiver must tolerate. */
+    private static Mutant greedy(final Class<? extends ReliabilityProtocolFactory> kind) {
         final String fault = "sends beyond the credit";
         if (kind == SelectiveRepeat.class) {
             return new Mutant(
                     fault,
                     kind,
                     "selective/SelectiveSender.java",
-                    "nextNew >= Math.min(queue.end(), credit)",
-                    "nextNew >= queue.end()");
+                    "nextUnsent >= Math.min(queue.end(), credit)",
+                    "nextUnsent >= queue.end()");
         }
         final boolean isCumulative = kind == StopAndWait.class || kind == GoBackN.class;
         return new Mutant(
                 fault,
                 kind,
-                isCumulative ? "cumulative/Outgoing.java" : "nak/NakSender.java",
+                isCumulative ? "cumulative/CumulativeSender.java" : "nak/NakSender.java",
                 "Math.min(queue.end(), Math.min(queue.first() + window, credit))",
                 "Math.min(queue.end(), queue.first() + window)");
     }
@@ -50,132 +50,132 @@ class MutantsTest {
                 .flatMap(List::stream);
     }
 
-    private static List<Mutant> cumulative(final Class<? extends MechanismKind> kind) {
+    private static List<Mutant> cumulative(final Class<? extends ReliabilityProtocolFactory> kind) {
         return List.of(
                 new Mutant(
-                        "samples from the latest sending, whichever is answered",
+                        "samples the latest transmission instead of the echoed one",
                         kind,
-                        "cumulative/Outgoing.java",
-                        "sendingNs[sending & (sendingNs.length - 1)]",
-                        "sendingNs[sendings - 1 & (sendingNs.length - 1)]"),
+                        "cumulative/CumulativeSender.java",
+                        "transmissionTimesNs[transmissionId & (transmissionTimesNs.length - 1)]",
+                        "transmissionTimesNs[transmissionCount - 1 & (transmissionTimesNs.length - 1)]"),
                 new Mutant(
-                        "acknowledges a piece before it is there",
+                        "acknowledges a segment before it arrives",
                         kind,
-                        "cumulative/Incoming.java",
-                        "buffer, at, queue.missing(), queue.credit(), duplicates.count()",
-                        "buffer, at, queue.missing() + 1, queue.credit() + 1, duplicates.count()"),
+                        "cumulative/CumulativeReceiver.java",
+                        "queue.nextExpected(), queue.credit(), duplicates.count()",
+                        "queue.nextExpected() + 1, queue.credit() + 1, duplicates.count()"),
                 new Mutant(
                         "sends one beyond the credit",
                         kind,
-                        "cumulative/Outgoing.java",
+                        "cumulative/CumulativeSender.java",
                         "Math.min(queue.first() + window, credit)",
                         "Math.min(queue.first() + window, credit + 1)"),
                 new Mutant(
                         "sends one beyond the window",
                         kind,
-                        "cumulative/Outgoing.java",
+                        "cumulative/CumulativeSender.java",
                         "Math.min(queue.first() + window, credit)",
                         "Math.min(queue.first() + window + 1, credit)"),
                 new Mutant(
-                        "does not double the time-out",
+                        "does not back off the RTO",
                         kind,
-                        "cumulative/Outgoing.java",
-                        "timeoutNs = isWithin ? once << doublings : options.rtoMaxNs();",
-                        "timeoutNs = once;"),
+                        "cumulative/CumulativeSender.java",
+                        "isBelowMax ? baseNs << backoffCount : options.rtoMaxNs();",
+                        "baseNs;"),
                 new Mutant(
-                        "compares what is acknowledged as signed",
+                        "compares ACK numbers as signed ints",
                         kind,
-                        "stream/PieceSender.java",
+                        "stream/SegmentSender.java",
                         "if (end <= queue.first()) {",
                         "if ((int) end <= (int) queue.first()) {"),
                 new Mutant(
-                        "reads a piece's number without expanding it",
+                        "does not expand the sequence number",
                         kind,
-                        "cumulative/CumulativeMachine.java",
-                        "WireNumber.read(buffer, body + CumulativeWire.NUMBER, receiver.missing())",
-                        "WireNumber.read(buffer, body + CumulativeWire.NUMBER, 3L << 31)"));
+                        "cumulative/CumulativeProtocol.java",
+                        "CumulativeCodec.SEQUENCE_OFFSET, receiver.nextExpected())",
+                        "CumulativeCodec.SEQUENCE_OFFSET, 3L << 31)"));
     }
 
     private static List<Mutant> selective() {
-        final Class<? extends MechanismKind> kind = SelectiveRepeat.class;
+        final Class<? extends ReliabilityProtocolFactory> kind = SelectiveRepeat.class;
         return List.of(
                 new Mutant(
-                        "samples from the piece's latest packet",
+                        "samples the segment's latest packet",
                         kind,
                         "selective/SelectiveSender.java",
-                        "rtt.onSample(nowNs - sentNs, heldNs, options.maxAckDelayNs());",
-                        "rtt.onSample(nowNs - (packets.piece(packet) < queue.first() ? sentNs"
-                                + " : packets.sentNs(latestPacket[index(packets.piece(packet))])), heldNs,"
+                        "rtt.onSample(nowNs - sentNs, ackDelayNs, options.maxAckDelayNs());",
+                        "rtt.onSample(nowNs - (packets.segment(packet) < queue.first() ? sentNs"
+                                + " : packets.sentNs(latestPacket[index(packets.segment(packet))])), ackDelayNs,"
                                 + " options.maxAckDelayNs());"),
                 new Mutant(
-                        "acknowledges a piece for which there was no room",
+                        "acknowledges a segment beyond the receive window",
                         kind,
                         "selective/SelectiveReceiver.java",
-                        "if (piece >= queue.credit()) {",
-                        "if (piece >= queue.credit()) { onPacket(packet, nowNs);"),
+                        "if (segment >= queue.credit()) {",
+                        "if (segment >= queue.credit()) { onPacket(packet, nowNs);"),
                 new Mutant(
                         "sends one beyond the credit",
                         kind,
                         "selective/SelectiveSender.java",
-                        "nextNew >= Math.min(queue.end(), credit)",
-                        "nextNew >= Math.min(queue.end(), credit + 1)"),
+                        "nextUnsent >= Math.min(queue.end(), credit)",
+                        "nextUnsent >= Math.min(queue.end(), credit + 1)"),
                 new Mutant(
-                        "does not double the probe time-out",
+                        "does not back off the PTO",
                         kind,
                         "selective/SelectiveSender.java",
-                        "timeoutNs << Math.min(timeouts, MOST_DOUBLINGS)",
+                        "timeoutNs << Math.min(ptoCount, MAX_BACKOFF_COUNT)",
                         "timeoutNs"),
                 new Mutant(
                         "compares the credit as signed",
                         kind,
                         "selective/SelectiveSender.java",
-                        "if (seen > credit && ",
-                        "if ((int) seen > (int) credit && "),
+                        "if (newCredit > credit && ",
+                        "if ((int) newCredit > (int) credit && "),
                 new Mutant(
-                        "reads a piece's number without expanding it",
+                        "does not expand the sequence number",
                         kind,
                         "selective/SelectiveReceiver.java",
-                        "offset + SelectiveWire.PIECE, queue.missing());",
-                        "offset + SelectiveWire.PIECE, 1L << 32);"));
+                        "SelectiveCodec.SEQUENCE_OFFSET, queue.nextExpected());",
+                        "SelectiveCodec.SEQUENCE_OFFSET, 1L << 32);"));
     }
 
     private static List<Mutant> fec() {
-        final Class<? extends MechanismKind> kind = ForwardErrorCorrection.class;
+        final Class<? extends ReliabilityProtocolFactory> kind = ForwardErrorCorrection.class;
         return List.of(
                 new Mutant(
-                        "adds up blocks without forgetting the one before",
+                        "does not clear the parity between blocks",
                         kind,
-                        "nak/BlockSender.java",
+                        "nak/FecEncoder.java",
                         "            codedBytes = 0;\n",
                         ""),
                 new Mutant(
-                        "names another block in a repair",
+                        "sends a wrong block start in a repair",
                         kind,
-                        "nak/BlockSender.java",
-                        "Wire.HEADER_BYTES, first, count, options",
-                        "Wire.HEADER_BYTES, first + 1, count, options"),
+                        "nak/FecEncoder.java",
+                        "first, count, options",
+                        "first + 1, count, options"),
                 new Mutant(
-                        "keeps pieces where others are read",
+                        "reads cached segments from the wrong slot",
                         kind,
-                        "nak/BlockReceiver.java",
+                        "nak/FecDecoder.java",
                         "final int from = ((int) (first + index) & mask) * slotBytes;",
                         "final int from = ((int) (first + index + 1) & mask) * slotBytes;"));
     }
 
-    private static List<Mutant> nak(final Class<? extends MechanismKind> kind) {
+    private static List<Mutant> nak(final Class<? extends ReliabilityProtocolFactory> kind) {
         return List.of(
                 new Mutant(
-                        "samples pieces that were asked for more than once",
+                        "samples segments that were NAKed more than once",
                         kind,
                         "nak/NakReceiver.java",
-                        "asks[index(number)] == 1) {",
-                        "asks[index(number)] >= 1) {"),
+                        "nakCounts[index(sequence)] == 1) {",
+                        "nakCounts[index(sequence)] >= 1) {"),
                 new Mutant(
-                        "releases a piece before it is there",
+                        "acknowledges a segment before it arrives",
                         kind,
                         "nak/NakReceiver.java",
-                        "Wire.HEADER_BYTES, queue.missing(), queue.credit(), duplicates.count());",
-                        "Wire.HEADER_BYTES, queue.missing() + 1, queue.credit() + 1, duplicates.count());"),
+                        "queue.nextExpected(), queue.credit(), duplicates.count());",
+                        "queue.nextExpected() + 1, queue.credit() + 1, duplicates.count());"),
                 new Mutant(
                         "sends one beyond the credit",
                         kind,
@@ -189,59 +189,60 @@ class MutantsTest {
                         "Math.min(queue.first() + window, credit)",
                         "Math.min(queue.first() + window + 1, credit)"),
                 new Mutant(
-                        "does not double the pause between heartbeats",
+                        "does not back off the heartbeat interval",
                         kind,
                         "nak/NakSender.java",
-                        "Math.min(maxNs, 2 * pauseNs)",
-                        "pauseNs"),
+                        "Math.min(maxNs, 2 * intervalNs)",
+                        "intervalNs"),
                 new Mutant(
-                        "does not double the time until it asks again",
+                        "does not back off the NAK retry interval",
                         kind,
                         "nak/NakReceiver.java",
-                        "timeoutNs << asks[at]",
+                        "timeoutNs << nakCounts[slot]",
                         "timeoutNs"),
                 new Mutant(
-                        "compares what is released as signed",
+                        "compares ACK numbers as signed ints",
                         kind,
-                        "stream/PieceSender.java",
+                        "stream/SegmentSender.java",
                         "if (end <= queue.first()) {",
                         "if ((int) end <= (int) queue.first()) {"),
                 new Mutant(
-                        "reads a piece's number without expanding it",
+                        "does not expand the sequence number",
                         kind,
-                        "nak/NakMachine.java",
-                        "WireNumber.read(buffer, body + NakWire.NUMBER, receiver.missing())",
-                        "WireNumber.read(buffer, body + NakWire.NUMBER, 3L << 31)"));
+                        "nak/NakProtocol.java",
+                        "NakCodec.SEQUENCE_OFFSET, receiver.nextExpected())",
+                        "NakCodec.SEQUENCE_OFFSET, 3L << 31)"));
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void shouldFind(final Mutant mutant) {
+    void shouldDetectMutant(final Mutant mutant) {
         final String found = find(mutant.load(), greedy(mutant.kind()).load());
         assertThat(found).as(mutant.toString()).isNotNull();
     }
 
-    static Stream<MechanismKind> kinds() {
-        return Kinds.reliable().stream();
+    static Stream<ReliabilityProtocolFactory> kinds() {
+        return Protocols.reliable().stream();
     }
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void shouldFindNothingWhereNothingIsWrong(final MechanismKind kind) {
+    void shouldPassUnmutatedProtocol(final ReliabilityProtocolFactory kind) {
         assertThat(find(kind, greedy(kind.getClass()).load())).isNull();
     }
 
-    /** What is found first, or null. */
-    private static @Nullable String find(final MechanismKind kind, final MechanismKind greedy) {
+    /** Returns the first failure, or null. */
+    private static @Nullable String find(
+            final ReliabilityProtocolFactory kind, final ReliabilityProtocolFactory greedy) {
         try {
-            Scenarios.all(kind);
-            Scenarios.shouldTakeNothingWithoutRoom(kind, greedy);
+            ProtocolScenarios.runAll(kind);
+            ProtocolScenarios.shouldNotAckBeyondReceiveWindow(kind, greedy);
         } catch (final RuntimeException | AssertionError e) {
             return "by a scenario: " + e;
         }
         for (int i = 0; i < SCHEDULES; i++) {
             try {
-                new ScheduleRun(new Simulation(Schedule.of(SplitMix64.mix(i), kind)), false).run();
+                new ScheduleRun(new ArqSimulation(SimulationSchedule.of(SplitMix64.mix(i), kind)), false).run();
             } catch (final RuntimeException | AssertionError e) {
                 return "by schedule " + i + ": " + e;
             }

@@ -1,9 +1,9 @@
 package io.fizeau.transports.arq.virtual;
 
-import io.fizeau.transports.udp.UdpTransport.Plain;
+import io.fizeau.transports.udp.UdpTransport.UnreliableProtocolFactory;
 
 class PlainSchedulesTest extends ProtocolSchedules {
     PlainSchedulesTest() {
-        super(Plain.withDefaults());
+        super(UnreliableProtocolFactory.withDefaults());
     }
 }

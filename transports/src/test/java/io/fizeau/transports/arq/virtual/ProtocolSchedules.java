@@ -3,44 +3,44 @@ package io.fizeau.transports.arq.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.random.SplitMix64;
-import io.fizeau.transports.datagram.session.MechanismKind;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * What holds of each mechanism under every seeded schedule. The system property {@code fizeau.schedules} asks for more or fewer of them,
- * {@code fizeau.schedule.seed} for that one alone.
+ * Invariants that each protocol must keep under every seeded schedule. The system property {@code fizeau.schedules}
+ * sets the number of schedules, and {@code fizeau.schedule.seed} selects a single one.
  */
 abstract class ProtocolSchedules {
     private static final int DEFAULT_SCHEDULES = 10_000;
-    private static final int TRACED = 200;
-    private static final int WEIGHED_ONE_IN = 20;
+    private static final int TRACED_SCHEDULES = 200;
+    private static final int FOOTPRINT_CHECK_INTERVAL = 20;
 
-    private final MechanismKind kind;
+    private final ReliabilityProtocolFactory kind;
 
-    ProtocolSchedules(final MechanismKind kind) {
+    ProtocolSchedules(final ReliabilityProtocolFactory kind) {
         this.kind = kind;
     }
 
     @Test
-    void shouldKeepItsPromiseUnderEverySchedule() {
-        final Long only = Long.getLong("fizeau.schedule.seed");
-        if (only != null) {
-            run(only, true);
+    void shouldKeepDeliveryGuaranteeUnderEverySchedule() {
+        final Long fixedSeed = Long.getLong("fizeau.schedule.seed");
+        if (fixedSeed != null) {
+            run(fixedSeed, true);
             return;
         }
         final int schedules = Integer.getInteger("fizeau.schedules", DEFAULT_SCHEDULES);
         for (int i = 0; i < schedules; i++) {
-            run(SplitMix64.mix(i), i % WEIGHED_ONE_IN == 0);
+            run(SplitMix64.mix(i), i % FOOTPRINT_CHECK_INTERVAL == 0);
         }
     }
 
-    private void run(final long seed, final boolean weighs) {
-        final Schedule schedule = Schedule.of(seed, kind);
-        final Simulation simulation = new Simulation(schedule);
+    private void run(final long seed, final boolean checksFootprint) {
+        final SimulationSchedule schedule = SimulationSchedule.of(seed, kind);
+        final ArqSimulation simulation = new ArqSimulation(schedule);
         try {
-            new ScheduleRun(simulation, weighs).run();
+            new ScheduleRun(simulation, checksFootprint).run();
         } catch (final RuntimeException | AssertionError e) {
             throw new AssertionError(
                     e.getMessage() + "; " + simulation + "\n" + schedule + "\nTo replay it: " + replay(seed), e);
@@ -53,10 +53,10 @@ abstract class ProtocolSchedules {
     }
 
     @Test
-    void shouldDoTheSameToTheBitForTheSameSeed() {
+    void shouldBeDeterministicForSameSeed() {
         final Set<Long> hashes = new HashSet<>();
         long datagrams = 0;
-        for (int i = 0; i < TRACED; i++) {
+        for (int i = 0; i < TRACED_SCHEDULES; i++) {
             final TraceHash once = trace(SplitMix64.mix(i));
             final TraceHash again = trace(SplitMix64.mix(i));
             assertThat(again.hash()).isEqualTo(once.hash());
@@ -64,14 +64,14 @@ abstract class ProtocolSchedules {
             hashes.add(once.hash());
             datagrams += once.datagrams();
         }
-        assertThat(hashes).hasSize(TRACED);
-        assertThat(datagrams).isGreaterThan(TRACED * 20L);
+        assertThat(hashes).hasSize(TRACED_SCHEDULES);
+        assertThat(datagrams).isGreaterThan(TRACED_SCHEDULES * 20L);
     }
 
     private TraceHash trace(final long seed) {
-        final Simulation simulation = new Simulation(Schedule.of(seed, kind));
+        final ArqSimulation simulation = new ArqSimulation(SimulationSchedule.of(seed, kind));
         final TraceHash hash = new TraceHash();
-        simulation.link.observe(hash);
+        simulation.link.addObserver(hash);
         new ScheduleRun(simulation, false).run();
         return hash;
     }

@@ -3,10 +3,10 @@ package io.fizeau.transports.arq.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.arq.ends.TwoEnds;
+import io.fizeau.transports.arq.ends.EndpointPair;
 import io.fizeau.transports.datagram.session.ArqCounters;
-import io.fizeau.transports.datagram.session.MechanismKind;
-import io.fizeau.transports.datagram.session.Wire;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +24,7 @@ class RttStepTest {
 
     static Stream<Arguments> steps() {
         final List<Arguments> steps = new ArrayList<>();
-        for (final MechanismKind kind : Kinds.reliable()) {
+        for (final ReliabilityProtocolFactory kind : Protocols.reliable()) {
             for (final int window : new int[] {16, 64}) {
                 for (final boolean isEchoed : new boolean[] {false, true}) {
                     steps.add(Arguments.of(kind, window, isEchoed, 10, 30));
@@ -40,56 +40,57 @@ class RttStepTest {
     @ParameterizedTest(name = "{0}, window {1}, echo {2}, RTT {3} to {4} ms")
     @MethodSource("steps")
     void shouldStopRetransmittingAfterAnRttStep(
-            final MechanismKind kind,
+            final ReliabilityProtocolFactory kind,
             final int window,
             final boolean isEchoed,
             final int oldRttMs,
             final int newRttMs) {
-        final TwoEnds ends = new TwoEnds(kind, window, false, link(oldRttMs), 0).connected();
+        final EndpointPair pair = new EndpointPair(kind, window, false, link(oldRttMs), 0).connect();
         if (isEchoed) {
-            ends.server().onMessage(() -> ends.send(ends.server(), MESSAGE_BYTES));
+            pair.server().onMessage(() -> pair.send(pair.server(), MESSAGE_BYTES));
         }
-        final ArqCounters counters = ends.client().tools().arqCounters();
-        saturate(ends, oldRttMs);
-        assertThat(counters.resent).as("retransmissions before the step").isZero();
+        final ArqCounters counters = pair.client().tools().arqCounters();
+        saturate(pair, oldRttMs);
+        assertThat(counters.retransmitted).as("retransmissions before the step").isZero();
 
-        ends.changeLink(link(newRttMs));
-        saturate(ends, newRttMs);
-        final long retransmissions = counters.resent;
-        final int delivered = ends.server().received().size();
+        pair.changeLink(link(newRttMs));
+        saturate(pair, newRttMs);
+        final long retransmissions = counters.retransmitted;
+        final int delivered = pair.server().received().size();
 
-        saturate(ends, newRttMs);
+        saturate(pair, newRttMs);
 
         assertThat(retransmissions)
                 .as("retransmissions while adapting")
                 .isLessThan((long) MAX_RETRANSMITTED_WINDOWS * window);
-        assertThat(counters.resent - retransmissions)
+        assertThat(counters.retransmitted - retransmissions)
                 .as("retransmissions after adapting")
                 .isZero();
-        assertThat(ends.server().received().size() - delivered).isGreaterThanOrEqualTo(ROUND_TRIPS - 1);
+        assertThat(pair.server().received().size() - delivered).isGreaterThanOrEqualTo(ROUND_TRIPS - 1);
 
         // A NAK receiver samples the RTT only during loss recovery, so the first loss meets the old estimate.
-        assertThat(loseBurst(ends, newRttMs)).as("spurious at the first loss").isLessThan(8L * LOSS_BURST);
-        assertThat(loseBurst(ends, newRttMs)).as("spurious at the second loss").isLessThan(LOSS_BURST);
-        assertThat(loseBurst(ends, newRttMs))
+        assertThat(loseBurst(pair, newRttMs)).as("spurious at the first loss").isLessThan(8L * LOSS_BURST);
+        assertThat(loseBurst(pair, newRttMs)).as("spurious at the second loss").isLessThan(LOSS_BURST);
+        assertThat(loseBurst(pair, newRttMs))
                 .as("spurious with the new estimate")
                 .isLessThan(LOSS_BURST);
     }
 
     /** Drops a burst of data datagrams and returns the spurious retransmissions of its recovery. */
-    private static long loseBurst(final TwoEnds ends, final int rttMs) {
-        ends.untilQuiet();
-        final ArqCounters counters = ends.client().tools().arqCounters();
+    private static long loseBurst(final EndpointPair pair, final int rttMs) {
+        pair.runUntilDrained();
+        final ArqCounters counters = pair.client().tools().arqCounters();
         final long spuriousBefore = counters.spurious;
-        final long startNs = ends.nowNs();
+        final long startNs = pair.nowNs();
         final AtomicInteger datagrams = new AtomicInteger();
-        ends.watch((from, type, buffer) ->
-                from != ends.client() || type != Wire.FIRST_OF_MECHANISM || datagrams.incrementAndGet() > LOSS_BURST);
-        final int delivered = ends.server().received().size();
-        ends.sendAll(ends.client(), 4 * LOSS_BURST, MESSAGE_BYTES);
-        ends.until(() -> ends.server().received().size() > delivered);
-        final double recoveryRtts = (ends.nowNs() - startNs) / (double) (Quiet.MS * rttMs);
-        saturate(ends, rttMs);
+        pair.setFilter((from, type, buffer) -> from != pair.client()
+                || type != DatagramHeaderCodec.MIN_PROTOCOL_TYPE
+                || datagrams.incrementAndGet() > LOSS_BURST);
+        final int delivered = pair.server().received().size();
+        pair.sendAll(pair.client(), 4 * LOSS_BURST, MESSAGE_BYTES);
+        pair.runUntil(() -> pair.server().received().size() > delivered);
+        final double recoveryRtts = (pair.nowNs() - startNs) / (double) (FixedSchedules.MS * rttMs);
+        saturate(pair, rttMs);
         // Stop-and-wait is the slowest: it loses one segment three times and waits 1 + 2 + 4 RTOs.
         assertThat(recoveryRtts).as("loss recovery in RTTs").isLessThan(9);
         return counters.spurious - spuriousBefore;
@@ -100,11 +101,11 @@ class RttStepTest {
     }
 
     /** Keeps the send queue full. */
-    private static void saturate(final TwoEnds ends, final int rttMs) {
-        final long endNs = ends.nowNs() + Quiet.MS * rttMs * ROUND_TRIPS;
-        while (ends.nowNs() < endNs) {
-            if (ends.send(ends.client(), MESSAGE_BYTES) != SendStatus.ACCEPTED) {
-                ends.forNs(Quiet.MS);
+    private static void saturate(final EndpointPair pair, final int rttMs) {
+        final long endNs = pair.nowNs() + FixedSchedules.MS * rttMs * ROUND_TRIPS;
+        while (pair.nowNs() < endNs) {
+            if (pair.send(pair.client(), MESSAGE_BYTES) != SendStatus.ACCEPTED) {
+                pair.runFor(FixedSchedules.MS);
             }
         }
     }

@@ -2,75 +2,74 @@ package io.fizeau.transports.arq.virtual;
 
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.datagram.session.SessionTools.DatagramCounters;
-import io.fizeau.transports.link.impair.Direction;
-import io.fizeau.transports.link.impair.Loss;
-import io.fizeau.transports.link.impair.OneWay;
+import io.fizeau.transports.datagram.session.SessionResources.DatagramDropCounters;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.LossModel;
 import io.fizeau.transports.link.impair.PathCounts;
+import io.fizeau.transports.link.impair.PathImpairment;
 import java.util.List;
 import java.util.Objects;
 
-/** Runs a schedule from the first OPEN to the last CLOSE and asserts what must hold of it. */
+/** Runs a schedule from handshake to close and asserts its invariants. */
 final class ScheduleRun {
     private static final long SECOND = 1_000_000_000;
-    /** More than all blackouts, stalls and grown time-outs of a schedule together. */
-    private static final long LIVE_NS = 600 * SECOND;
+    /** Longer than all blackouts, stalls and backed-off timeouts of a schedule together. */
+    private static final long LIVENESS_TIMEOUT_NS = 600 * SECOND;
 
     private static final long LINGER_NS = 2 * SECOND;
 
-    private final Simulation simulation;
-    private final Schedule schedule;
-    private final boolean weighs;
-    private long tookNs;
-    private int takenByServer;
-    private long brokenAtServer;
-    private long brokenAtClient;
+    private final ArqSimulation simulation;
+    private final SimulationSchedule schedule;
+    private final boolean checksFootprint;
+    private long elapsedNs;
+    private int receivedByServer;
+    private long invalidAtServer;
+    private long invalidAtClient;
 
     /**
-     * Makes one.
+     * Creates a run.
      *
-     * @param simulation not run yet.
-     * @param weighs whether the memory of the mechanisms is looked at too, which takes its time.
+     * @param simulation a simulation that has not started.
+     * @param checksFootprint whether to also check the memory footprint of the protocols, which is slow.
      */
-    ScheduleRun(final Simulation simulation, final boolean weighs) {
+    ScheduleRun(final ArqSimulation simulation, final boolean checksFootprint) {
         this.simulation = simulation;
         this.schedule = simulation.schedule;
-        this.weighs = weighs;
+        this.checksFootprint = checksFootprint;
     }
 
-    /** Runs it. */
     void run() {
         open();
         final long openedNs = simulation.clock.nowNs;
-        final long clientWeight = weigh(simulation.client);
-        final long serverWeight = weigh(simulation.server());
-        if (!simulation.runUntil(simulation::isDone, LIVE_NS)) {
+        final long clientFootprint = footprint(simulation.client);
+        final long serverFootprint = footprint(simulation.server());
+        if (!simulation.runUntil(simulation::isDone, LIVENESS_TIMEOUT_NS)) {
             throw new AssertionError("not finished");
         }
-        tookNs = simulation.clock.nowNs - openedNs;
+        elapsedNs = simulation.clock.nowNs - openedNs;
         simulation.runFor(LINGER_NS);
-        if (!simulation.isDone() && (isReliable() || !simulation.runUntil(simulation::isDone, LIVE_NS))) {
+        if (!simulation.isDone() && (isReliable() || !simulation.runUntil(simulation::isDone, LIVENESS_TIMEOUT_NS))) {
             throw new AssertionError("not finished any more");
         }
-        checkWeight(clientWeight, weigh(simulation.client));
-        checkWeight(serverWeight, weigh(simulation.server()));
-        takenByServer = simulation.server().taken();
+        checkFootprint(clientFootprint, footprint(simulation.client));
+        checkFootprint(serverFootprint, footprint(simulation.server()));
+        receivedByServer = simulation.server().received();
         close();
         checkCounts();
     }
 
-    /** Datagrams that were injected at an end and must be counted there as altered, foreign or truncated. */
-    void countBroken(final Direction direction) {
-        if (direction == Direction.TO_SERVER) {
-            brokenAtServer++;
+    /** Records an injected datagram that the endpoint must count as corrupt, foreign or truncated. */
+    void countInvalid(final LinkDirection direction) {
+        if (direction == LinkDirection.TO_SERVER) {
+            invalidAtServer++;
         } else {
-            brokenAtClient++;
+            invalidAtClient++;
         }
     }
 
-    /** From the opening until everything was done. */
-    long tookNs() {
-        return tookNs;
+    /** Returns the time from open to completion. */
+    long elapsedNs() {
+        return elapsedNs;
     }
 
     private void open() {
@@ -87,106 +86,105 @@ final class ScheduleRun {
         final VirtualUser other = schedule.serverCloses() ? simulation.client : simulation.server();
         closer.session().close();
         if (!simulation.runUntil(
-                () -> other.closed() != null, 3 * schedule.settings().idleTimeoutNs())) {
-            throw new AssertionError("the other end did not notice the end");
+                () -> other.closeReason() != null, 3 * schedule.settings().idleTimeoutNs())) {
+            throw new AssertionError("the peer did not detect the close");
         }
         simulation.runUntil(() -> false, SECOND);
-        if (closer.closed() != null
-                || (other.closed() != CloseReason.PEER_CLOSED && other.closed() != CloseReason.PEER_LOST)) {
+        if (closer.closeReason() != null
+                || (other.closeReason() != CloseReason.PEER_CLOSED && other.closeReason() != CloseReason.PEER_LOST)) {
             throw new AssertionError("closed for another reason");
         }
         if (simulation.endpoint.size() != 0) {
-            throw new AssertionError("the ended session is kept");
+            throw new AssertionError("the closed session was not removed");
         }
     }
 
-    private long weigh(final VirtualUser user) {
-        return weighs ? Footprint.of(Objects.requireNonNull(mechanism(user))) : 0;
+    private long footprint(final VirtualUser user) {
+        return checksFootprint ? Footprint.of(Objects.requireNonNull(protocol(user))) : 0;
     }
 
-    private static ReliabilityProtocol mechanism(final VirtualUser user) {
-        final ReliabilityProtocol mechanism = user.session().mechanism();
-        if (mechanism == null) {
-            throw new AssertionError("the connection ended: " + user.closed());
+    private static ReliabilityProtocol protocol(final VirtualUser user) {
+        final ReliabilityProtocol protocol = user.session().protocol();
+        if (protocol == null) {
+            throw new AssertionError("the connection ended: " + user.closeReason());
         }
-        return mechanism;
+        return protocol;
     }
 
-    /** The only thing that grows, once, is the room for a message in pieces, or for those that the user does not take. */
-    private void checkWeight(final long before, final long after) {
+    /** Checks that only the reassembly buffer, or the buffer of undelivered messages, has grown. */
+    private void checkFootprint(final long before, final long after) {
         final int messages = isReliable() ? 1 : schedule.settings().windowDatagrams();
         if (after > before + (long) messages * schedule.settings().maxMessageBytes()) {
-            throw new AssertionError("a mechanism grew from " + before + " to " + after + " elements");
+            throw new AssertionError("a protocol grew from " + before + " to " + after + " elements");
         }
     }
 
     private void checkCounts() {
-        final long arrivedAltered = altered(simulation.clientTools.counters());
-        final long arrivedAlteredToo = altered(simulation.serverTools.counters());
-        checkAltered(Direction.TO_CLIENT, arrivedAltered - brokenAtClient);
-        checkAltered(Direction.TO_SERVER, arrivedAlteredToo - brokenAtServer);
-        for (final DatagramCounters counters :
+        final long invalidCountAtClient = invalidCount(simulation.clientTools.counters());
+        final long invalidCountAtServer = invalidCount(simulation.serverTools.counters());
+        checkInvalidCount(LinkDirection.TO_CLIENT, invalidCountAtClient - invalidAtClient);
+        checkInvalidCount(LinkDirection.TO_SERVER, invalidCountAtServer - invalidAtServer);
+        for (final DatagramDropCounters counters :
                 List.of(simulation.clientTools.counters(), simulation.serverTools.counters())) {
             if (counters.malformed + counters.forged + counters.wrongAddress + counters.refused != 0) {
-                throw new AssertionError("what its peer sends is strange to an end: " + counters.values());
+                throw new AssertionError("an endpoint rejected valid datagrams: " + counters.values());
             }
         }
-        if (isClean() && !(schedule.settings().kind() instanceof SimpleKind)) {
-            final long again = simulation.clientTools.arqCounters().resent
-                    + simulation.serverTools.arqCounters().resent
+        if (isClean() && !(schedule.settings().protocolFactory() instanceof MinimalArq)) {
+            final long retries = simulation.clientTools.arqCounters().retransmitted
+                    + simulation.serverTools.arqCounters().retransmitted
                     + simulation.clientTools.arqCounters().timeouts
                     + simulation.serverTools.arqCounters().timeouts;
-            if (again != 0) {
-                throw new AssertionError(
-                        "nothing was lost, and yet there were resent datagrams or time-outs: " + again);
+            if (retries != 0) {
+                throw new AssertionError("retransmissions or timeouts without loss: " + retries);
             }
-            if (simulation.client.taken() < schedule.toClient().messages()
-                    || takenByServer < schedule.toServer().messages()) {
-                throw new AssertionError("nothing was lost, and yet a message did not come");
+            if (simulation.client.received() < schedule.toClient().messages()
+                    || receivedByServer < schedule.toServer().messages()) {
+                throw new AssertionError("a message is missing without loss");
             }
         }
     }
 
     private boolean isReliable() {
-        return Promise.of(schedule.settings().kind()).isReliable();
+        return ExpectedDelivery.of(schedule.settings().protocolFactory()).isReliable();
     }
 
-    private static long altered(final DatagramCounters counters) {
+    private static long invalidCount(final DatagramDropCounters counters) {
         return counters.corrupt + counters.foreign + counters.truncated;
     }
 
-    private void checkAltered(final Direction direction, final long counted) {
+    private void checkInvalidCount(final LinkDirection direction, final long counted) {
         final PathCounts counts = simulation.link.path(direction).counts();
-        final long least = counts.corrupted() - counts.held();
-        if (counted < least || counted > counts.corrupted() + counts.duplicated()) {
+        final long min = counts.corrupted() - counts.held();
+        if (counted < min || counted > counts.corrupted() + counts.duplicated()) {
             throw new AssertionError(direction + ": " + counts.corrupted() + " datagrams were altered, but " + counted
                     + " such were counted");
         }
     }
 
-    /** Whether no reason for a retransmission was scheduled, and no burst was more than the path holds. */
+    /** Returns whether nothing was scheduled that could cause a retransmission, and no path overflowed. */
     private boolean isClean() {
         return isClean(schedule.impairment().toServer())
                 && isClean(schedule.impairment().toClient())
-                && simulation.link.path(Direction.TO_SERVER).counts().lost() == 0
-                && simulation.link.path(Direction.TO_CLIENT).counts().lost() == 0
-                && schedule.darkToServer().isEmpty()
-                && schedule.darkToClient().isEmpty()
-                && isAttentive(schedule.toServer())
-                && isAttentive(schedule.toClient())
-                && schedule.socketRefusesPpm() == 0;
+                && simulation.link.path(LinkDirection.TO_SERVER).counts().lost() == 0
+                && simulation.link.path(LinkDirection.TO_CLIENT).counts().lost() == 0
+                && schedule.blackoutsToServer().isEmpty()
+                && schedule.blackoutsToClient().isEmpty()
+                && neverStalls(schedule.toServer())
+                && neverStalls(schedule.toClient())
+                && schedule.socketFullPpm() == 0;
     }
 
-    private static boolean isClean(final OneWay way) {
-        return way.loss() instanceof Loss.None
-                && way.drops().isEmpty()
-                && way.reorderPpm() == 0
-                && way.jitterNs() == 0
-                && way.corruptPpm() == 0
-                && way.rateBitsPerSecond() == 0;
+    private static boolean isClean(final PathImpairment path) {
+        return path.loss() instanceof LossModel.NoLoss
+                && path.drops().isEmpty()
+                && path.reorderPpm() == 0
+                && path.jitterNs() == 0
+                && path.corruptPpm() == 0
+                && path.rateBitsPerSecond() == 0;
     }
 
-    private static boolean isAttentive(final Traffic traffic) {
-        return traffic.stalls().isEmpty() && traffic.refusedPpm() == 0;
+    private static boolean neverStalls(final Traffic traffic) {
+        return traffic.stalls().isEmpty() && traffic.rejectPpm() == 0;
     }
 }

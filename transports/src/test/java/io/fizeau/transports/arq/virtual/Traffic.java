@@ -1,50 +1,50 @@
 package io.fizeau.transports.arq.virtual;
 
 import io.fizeau.core.random.SplitMix64;
-import io.fizeau.transports.link.impair.OneWay.Window;
+import io.fizeau.transports.link.impair.BlackoutWindow;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The messages of one direction, and how the user at its end takes them.
+ * The messages of one direction and the behaviour of their receiver.
  *
- * @param seed contents and lengths follow from it.
- * @param messages how many.
- * @param longest the longest message in bytes.
- * @param burst how many are sent together.
- * @param gapNs the time from one burst to the next.
- * @param answers whether message i is sent when message i of the other direction has come, and by its callback.
- * @param flushEvery after how many messages a flush is asked for, beside that at the end of a burst.
- * @param stalls when the receiving user takes nothing, since it opened.
- * @param refusedPpm how often it takes nothing otherwise.
+ * @param seed the seed of contents and lengths.
+ * @param messages the number of messages.
+ * @param maxMessageBytes the max message length.
+ * @param burst the messages per burst.
+ * @param burstIntervalNs the interval between bursts.
+ * @param isResponder whether message i is sent from the handler of the peer's message i.
+ * @param flushEvery the messages per flush. The end of a burst also flushes.
+ * @param stalls the periods, relative to the open, in which the receiver rejects all messages.
+ * @param rejectPpm the probability that the receiver rejects a message at other times.
  */
 record Traffic(
         long seed,
         int messages,
-        int longest,
+        int maxMessageBytes,
         int burst,
-        long gapNs,
-        boolean answers,
+        long burstIntervalNs,
+        boolean isResponder,
         int flushEvery,
-        List<Window> stalls,
-        int refusedPpm) {
+        List<BlackoutWindow> stalls,
+        int rejectPpm) {
     private static final int SHAPES = 8;
 
-    /** When a message may be sent, since the sender opened. */
-    long dueNs(final int index) {
-        return index / burst * gapNs;
+    /** Returns the intended send time of a message, relative to the open. */
+    long intendedSendNs(final int index) {
+        return index / burst * burstIntervalNs;
     }
 
-    /** From 0 to the longest; the ends are frequent. */
+    /** Returns the length of a message, biased towards 0 and the max. */
     int length(final int index) {
         final long mixed = SplitMix64.mix(seed + index);
         final int shape = (int) (mixed >>> 1) % SHAPES;
-        final int any = (int) Math.floorMod(mixed >>> 4, longest + 1L);
+        final int any = (int) Math.floorMod(mixed >>> 4, maxMessageBytes + 1L);
         return switch (shape) {
             case 0 -> 0;
-            case 1 -> longest;
-            case 2, 3, 4 -> any % (Math.min(longest, 12) + 1);
+            case 1 -> maxMessageBytes;
+            case 2, 3, 4 -> any % (Math.min(maxMessageBytes, 12) + 1);
             default -> any;
         };
     }
@@ -61,7 +61,7 @@ record Traffic(
         }
     }
 
-    /** Whether this is that message. */
+    /** Returns whether the bytes equal the message with the given index. */
     boolean isMessage(final int index, final DirectBuffer buffer, final int offset, final int length) {
         if (length != length(index)) {
             return false;
@@ -85,7 +85,7 @@ record Traffic(
         return true;
     }
 
-    /** Whether it is any of the first messages. */
+    /** Returns whether the bytes equal any of the first {@code count} messages. */
     boolean isAnyOf(final int count, final DirectBuffer buffer, final int offset, final int length) {
         if (length >= Integer.BYTES) {
             final int index = buffer.getInt(offset);
@@ -99,10 +99,10 @@ record Traffic(
         return false;
     }
 
-    /** Whether the receiving user takes nothing at this time, since it opened. */
+    /** Returns whether the receiver is stalled at the given time. */
     boolean isStalled(final long sinceOpenNs) {
         for (int i = 0; i < stalls.size(); i++) {
-            final Window stall = stalls.get(i);
+            final BlackoutWindow stall = stalls.get(i);
             if (sinceOpenNs >= stall.fromNs() && sinceOpenNs < stall.untilNs()) {
                 return true;
             }

@@ -3,121 +3,125 @@ package io.fizeau.transports.arq.virtual;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.datagram.session.ListeningEndpoint;
-import io.fizeau.transports.datagram.session.Session;
+import io.fizeau.transports.datagram.session.AcceptedSessionHandler;
+import io.fizeau.transports.datagram.session.DatagramSession;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The user of one end: sends its messages when they are due, takes the peer's, and checks each. */
-final class VirtualUser implements ListeningEndpoint.Accepted {
+/** The simulated application at one endpoint. It sends its messages on schedule and verifies those that it receives. */
+final class VirtualUser implements AcceptedSessionHandler {
     private static final long NEVER = Long.MAX_VALUE;
-    /** When a user that refused for no reason is asked again. */
-    private static final long AGAIN_NS = 1_000;
+    /** The retry delay after a random rejection. */
+    private static final long RETRY_INTERVAL_NS = 1_000;
 
-    private final Link.Clock clock;
-    private final Traffic sends;
-    private final Traffic takes;
-    private final Promise promise;
-    private final Dice moods;
+    private final SimulatedLink.VirtualClock clock;
+    private final Traffic outbound;
+    private final Traffic inbound;
+    private final ExpectedDelivery expectedDelivery;
+    private final SeededRandom random;
     private final UnsafeBuffer message;
 
-    private @Nullable Session session;
-    private @Nullable CloseReason closed;
-    private int opened;
+    private @Nullable DatagramSession session;
+    private @Nullable CloseReason closeReason;
+    private int openCount;
     private long openedNs;
     private long closedNs;
     private int sent;
-    private int taken;
-    private boolean isFlushWanted;
+    private int received;
+    private boolean isFlushPending;
     private boolean isPumping;
     private boolean isBlocked;
-    private long againNs = NEVER;
+    private long retryNs = NEVER;
 
     VirtualUser(
-            final Link.Clock clock, final Traffic sends, final Traffic takes, final Promise promise, final long seed) {
+            final SimulatedLink.VirtualClock clock,
+            final Traffic outbound,
+            final Traffic inbound,
+            final ExpectedDelivery expectedDelivery,
+            final long seed) {
         this.clock = clock;
-        this.sends = sends;
-        this.takes = takes;
-        this.promise = promise;
-        moods = new Dice(seed);
-        message = new UnsafeBuffer(new byte[sends.longest()]);
+        this.outbound = outbound;
+        this.inbound = inbound;
+        this.expectedDelivery = expectedDelivery;
+        random = new SeededRandom(seed);
+        message = new UnsafeBuffer(new byte[outbound.maxMessageBytes()]);
     }
 
     @Override
-    public void onSession(final Session own) {
-        session = own;
+    public void onSession(final DatagramSession current) {
+        session = current;
     }
 
     @Override
     public void onOpen() {
-        opened++;
+        openCount++;
         openedNs = clock.nowNs;
-        if (closed != null || opened > 1) {
-            throw new AssertionError("opened " + opened + " times, closed: " + closed);
+        if (closeReason != null || openCount > 1) {
+            throw new AssertionError("opened " + openCount + " times, closed: " + closeReason);
         }
         pump();
     }
 
     @Override
     public boolean onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        if (opened == 0 || closed != null) {
+        if (openCount == 0 || closeReason != null) {
             throw new AssertionError("a message while not open");
         }
-        if (takes.isStalled(clock.nowNs - openedNs)) {
+        if (inbound.isStalled(clock.nowNs - openedNs)) {
             return false;
         }
-        if (moods.hits(takes.refusedPpm())) {
-            againNs = clock.nowNs + AGAIN_NS;
+        if (random.nextChancePpm(inbound.rejectPpm())) {
+            retryNs = clock.nowNs + RETRY_INTERVAL_NS;
             return false;
         }
         check(buffer, offset, length);
-        taken++;
-        if (sends.answers()) {
+        received++;
+        if (outbound.isResponder()) {
             pump();
         }
         return true;
     }
 
     private void check(final DirectBuffer buffer, final int offset, final int length) {
-        if (promise == Promise.NOTHING) {
-            if (length > takes.longest()) {
-                throw new AssertionError(
-                        "a message of " + length + " bytes, where " + takes.longest() + " are the most");
+        if (expectedDelivery == ExpectedDelivery.ARBITRARY) {
+            if (length > inbound.maxMessageBytes()) {
+                throw new AssertionError("a message of " + length + " bytes exceeds the limit of "
+                        + inbound.maxMessageBytes() + " bytes");
             }
-        } else if (promise.isReliable()) {
-            if (taken >= takes.messages()) {
-                throw new AssertionError("a message more than the " + takes.messages() + " that were sent");
+        } else if (expectedDelivery.isReliable()) {
+            if (received >= inbound.messages()) {
+                throw new AssertionError("more messages than the " + inbound.messages() + " that were sent");
             }
-            if (!takes.isMessage(taken, buffer, offset, length)) {
-                throw new AssertionError("message " + taken + " of " + takes.length(taken) + " bytes came as " + length
-                        + " other bytes");
+            if (!inbound.isMessage(received, buffer, offset, length)) {
+                throw new AssertionError("message " + received + " of " + inbound.length(received) + " bytes came as "
+                        + length + " other bytes");
             }
-        } else if (!takes.isAnyOf(takes.messages(), buffer, offset, length)) {
-            throw new AssertionError("a message of " + length + " bytes that nobody sent");
+        } else if (!inbound.isAnyOf(inbound.messages(), buffer, offset, length)) {
+            throw new AssertionError("a message of " + length + " bytes that was never sent");
         }
     }
 
     @Override
     public void onClosed(final CloseReason reason) {
-        if (closed != null) {
+        if (closeReason != null) {
             throw new AssertionError("closed again: " + reason);
         }
-        closed = reason;
+        closeReason = reason;
         closedNs = clock.nowNs;
     }
 
-    /** Sends what is due and is taken. */
+    /** Sends the messages that are due, until back pressure. */
     void pump() {
-        final Session own = session;
-        if (own == null || own.state() != ConnectionState.OPEN || opened == 0 || isPumping) {
+        final DatagramSession current = session;
+        if (current == null || current.state() != ConnectionState.OPEN || openCount == 0 || isPumping) {
             return;
         }
         isPumping = true;
         isBlocked = false;
         while (isDue()) {
-            sends.write(sent, message, 0);
-            final SendStatus status = own.send(message, 0, sends.length(sent), clock.nowNs);
+            outbound.write(sent, message, 0);
+            final SendStatus status = current.send(message, 0, outbound.length(sent), clock.nowNs);
             if (status != SendStatus.ACCEPTED) {
                 if (status != SendStatus.BACK_PRESSURED && status != SendStatus.CLOSED) {
                     throw new AssertionError("a message was " + status);
@@ -126,42 +130,42 @@ final class VirtualUser implements ListeningEndpoint.Accepted {
                 break;
             }
             message.setMemory(0, message.capacity(), (byte) 0x55);
-            isFlushWanted = true;
-            if (++sent % sends.flushEvery() == 0) {
-                flush(own);
+            isFlushPending = true;
+            if (++sent % outbound.flushEvery() == 0) {
+                flush(current);
             }
         }
-        if (isFlushWanted) {
-            flush(own);
+        if (isFlushPending) {
+            flush(current);
         }
         isPumping = false;
     }
 
-    private void flush(final Session own) {
-        isFlushWanted = own.flush(clock.nowNs) == SendStatus.BACK_PRESSURED;
+    private void flush(final DatagramSession current) {
+        isFlushPending = current.flush(clock.nowNs) == SendStatus.BACK_PRESSURED;
     }
 
     private boolean isDue() {
-        return sent < sends.messages()
-                && clock.nowNs - openedNs >= sends.dueNs(sent)
-                && (!sends.answers() || taken > sent || taken >= takes.messages());
+        return sent < outbound.messages()
+                && clock.nowNs - openedNs >= outbound.intendedSendNs(sent)
+                && (!outbound.isResponder() || received > sent || received >= inbound.messages());
     }
 
-    /** Takes again what it refused, if it is time. */
-    void take() {
-        final Session own = session;
-        if (own != null && own.hasUndelivered() && takeAgainNs() - clock.nowNs <= 0) {
-            againNs = NEVER;
-            own.deliver(clock.nowNs);
+    /** Retries the delivery of rejected messages if the retry time has come. */
+    void retryDelivery() {
+        final DatagramSession current = session;
+        if (current != null && current.hasUndelivered() && nextDeliveryNs() - clock.nowNs <= 0) {
+            retryNs = NEVER;
+            current.deliver(clock.nowNs);
         }
     }
 
-    private long takeAgainNs() {
-        long at = againNs == NEVER ? clock.nowNs : againNs;
+    private long nextDeliveryNs() {
+        long at = retryNs == NEVER ? clock.nowNs : retryNs;
         boolean isMoved = true;
         while (isMoved) {
             isMoved = false;
-            for (final var stall : takes.stalls()) {
+            for (final var stall : inbound.stalls()) {
                 if (at - openedNs >= stall.fromNs() && at - openedNs < stall.untilNs()) {
                     at = openedNs + stall.untilNs();
                     isMoved = true;
@@ -171,74 +175,77 @@ final class VirtualUser implements ListeningEndpoint.Accepted {
         return at;
     }
 
-    /** How long from now until it does something by itself; NEVER if it waits for others. */
+    /** Returns the delay until the next action, or NEVER if that depends on the peer. */
     long waitNs() {
-        final Session own = session;
-        if (own == null || own.state() != ConnectionState.OPEN || opened == 0) {
+        final DatagramSession current = session;
+        if (current == null || current.state() != ConnectionState.OPEN || openCount == 0) {
             return NEVER;
         }
         long wait = NEVER;
-        if (own.hasUndelivered()) {
-            wait = Math.max(0, takeAgainNs() - clock.nowNs);
+        if (current.hasUndelivered()) {
+            wait = Math.max(0, nextDeliveryNs() - clock.nowNs);
         }
-        final boolean waitsForPeer = sends.answers() && taken <= sent && taken < takes.messages();
-        if (isBlocked && promise == Promise.INTACT) {
-            wait = Math.min(wait, AGAIN_NS); // nothing else would ever happen at this end
+        final boolean waitsForPeer = outbound.isResponder() && received <= sent && received < inbound.messages();
+        if (isBlocked && expectedDelivery == ExpectedDelivery.INTACT) {
+            wait = Math.min(wait, RETRY_INTERVAL_NS); // no other event would wake this endpoint
         }
-        if (!isBlocked && sent < sends.messages() && !waitsForPeer) {
-            wait = Math.min(wait, Math.max(0, sends.dueNs(sent) - (clock.nowNs - openedNs)));
+        if (!isBlocked && sent < outbound.messages() && !waitsForPeer) {
+            wait = Math.min(wait, Math.max(0, outbound.intendedSendNs(sent) - (clock.nowNs - openedNs)));
         }
         return wait;
     }
 
     boolean isDone() {
-        final Session own = session;
-        return own != null
-                && own.mechanism() != null
-                && sent == sends.messages()
-                && !isFlushWanted
-                && (!promise.isReliable() || taken == takes.messages())
-                && own.mechanism().isDrained()
-                && !own.hasUndelivered();
+        final DatagramSession current = session;
+        return current != null
+                && current.protocol() != null
+                && sent == outbound.messages()
+                && !isFlushPending
+                && (!expectedDelivery.isReliable() || received == inbound.messages())
+                && current.protocol().isDrained()
+                && !current.hasUndelivered();
     }
 
-    Session session() {
-        final Session own = session;
-        if (own == null) {
+    DatagramSession session() {
+        final DatagramSession current = session;
+        if (current == null) {
             throw new AssertionError("no session");
         }
-        return own;
+        return current;
     }
 
     @Nullable
-    CloseReason closed() {
-        return closed;
+    CloseReason closeReason() {
+        return closeReason;
     }
 
     long closedNs() {
         return closedNs;
     }
 
-    int opened() {
-        return opened;
+    int openCount() {
+        return openCount;
     }
 
     int sent() {
         return sent;
     }
 
-    int taken() {
-        return taken;
+    int received() {
+        return received;
     }
 
     @Override
     public String toString() {
-        return "sent " + sent + " of " + sends.messages() + ", took " + taken + " of " + takes.messages() + ", closed "
-                + closed + (session == null ? "" : ", drained " + isDrained() + ", " + session.state());
+        return "sent " + sent + " of " + outbound.messages() + ", received " + received + " of " + inbound.messages()
+                + ", closed " + closeReason
+                + (session == null ? "" : ", drained " + isDrained() + ", " + session.state());
     }
 
     private boolean isDrained() {
-        final Session own = session;
-        return own != null && own.mechanism() != null && own.mechanism().isDrained();
+        final DatagramSession current = session;
+        return current != null
+                && current.protocol() != null
+                && current.protocol().isDrained();
     }
 }

@@ -1,4 +1,7 @@
-/** Sessions and mechanisms in virtual time: a seed makes a bad link and a workload, and all that must hold is asserted. */
+/**
+ * Deterministic simulation of sessions and protocols: a seed generates an impaired link and a workload, and all
+ * invariants are asserted.
+ */
 @NullMarked
 package io.fizeau.transports.arq.virtual;
 

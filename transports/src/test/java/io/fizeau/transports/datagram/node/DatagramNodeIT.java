@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
 class DatagramNodeIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @ParameterizedTest
     @CsvSource({
@@ -47,12 +47,12 @@ class DatagramNodeIT {
         "udp?mtu=65508, 256 to 65507",
         "udp?liveness=499ms, 500ms",
         "udp?connectTimeout=0ms, 1ms",
-        "arq-selective?window=1, 2 to 16384",
-        "arq-selective?window=16385, 2 to 16384",
+        "arq-selective?windowDatagrams=1, 2 to 16384",
+        "arq-selective?windowDatagrams=16385, 2 to 16384",
         "arq-selective?maxMessage=0, 1 to 1048576",
         "arq-selective?maxMessage=2m, 1 to 1048576"
     })
-    void shouldNameTheRangeOfAnOption(final String spec, final String range) {
+    void shouldReportValidRangeOfOption(final String spec, final String range) {
         assertThatThrownBy(() -> Transports.installed().resolve(spec))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(spec.substring(spec.indexOf('?') + 1))
@@ -60,70 +60,71 @@ class DatagramNodeIT {
     }
 
     @Test
-    void shouldHaveNoOptionThatMeansNothing() {
-        assertThatThrownBy(() -> Transports.installed().resolve("udp?window=8")).hasMessageContaining("no option");
+    void shouldRejectInapplicableOptions() {
+        assertThatThrownBy(() -> Transports.installed().resolve("udp?windowDatagrams=8"))
+                .hasMessageContaining("no option");
         assertThatThrownBy(() -> Transports.installed().resolve("udp?maxMessage=8"))
                 .hasMessageContaining("no option");
     }
 
     @ParameterizedTest
     @CsvSource({"udp, 1456", "udp?mtu=8k, 8176", "udp?mtu=65507, 65491", "arq-selective?maxMessage=100k, 102400"})
-    void shouldRefuseAMessageBeyondItsLimit(final String spec, final int limit) throws IOException {
+    void shouldRejectMessageAboveMaxLength(final String spec, final int limit) throws IOException {
         assertThat(Transports.installed().resolve(spec).guarantees().maxMessageBytes())
                 .isEqualTo(limit);
-        try (EchoPair pair = new EchoPair(spec).opened()) {
+        try (EchoPair pair = new EchoPair(spec).awaitOpen()) {
             assertThat(pair.connection().maxMessageBytes()).isEqualTo(limit);
             final UnsafeBuffer message = new UnsafeBuffer(new byte[limit + 1]);
             assertThat(pair.connection().send(message, 0, limit + 1)).isEqualTo(SendStatus.TOO_LONG);
             assertThat(pair.connection().send(message, 0, limit)).isEqualTo(SendStatus.ACCEPTED);
-            pair.until("the longest message", () -> pair.served().size() == 1);
+            pair.pumpUntil("the longest message", () -> pair.serverReceived().size() == 1);
         }
     }
 
     @ParameterizedTest
     @CsvSource({
         "udp, udp?mtu=1400",
-        "arq-selective, arq-selective?window=64",
+        "arq-selective, arq-selective?windowDatagrams=64",
         "arq-selective, arq-selective?maxMessage=1k"
     })
-    void shouldRefuseAPeerWithOtherOptions(final String server, final String client) throws IOException {
+    void shouldRejectPeerWithMismatchedOptions(final String server, final String client) throws IOException {
         try (EchoPair pair = new EchoPair(server, client)) {
-            pair.until("the end", () -> pair.end() != null);
-            assertThat(pair.end()).isEqualTo(CloseReason.PROTOCOL_ERROR);
+            pair.pumpUntil("the close", () -> pair.clientCloseReason() != null);
+            assertThat(pair.clientCloseReason()).isEqualTo(CloseReason.PROTOCOL_ERROR);
             assertThat(pair.listener().rejectedCount()).isEqualTo(1);
             assertThat(pair.listener().acceptedCount()).isZero();
-            assertThat(pair.atServer("refused")).isEqualTo(1);
+            assertThat(pair.serverCounter("refused")).isEqualTo(1);
         }
     }
 
     @Test
-    void shouldLearnAtOnceThatNobodyHasThePort() throws IOException {
-        try (EchoPair pair = new EchoPair("udp?connectTimeout=300s&liveness=3600s").opened()) {
+    void shouldDetectUnreachablePortImmediately() throws IOException {
+        try (EchoPair pair = new EchoPair("udp?connectTimeout=300s&liveness=3600s").awaitOpen()) {
             pair.roundTrip();
-            pair.relay().vanish();
+            pair.relay().closeClientSide();
             pair.connection().send(new UnsafeBuffer(new byte[4]), 0, 4);
-            pair.until("the end", () -> pair.end() != null);
-            assertThat(pair.end()).isEqualTo(CloseReason.PEER_LOST);
-            final Connection toNobody = pair.client().connect(pair.relay().address(), pair);
-            pair.until("the other's end", () -> toNobody.closeReason() != null);
-            assertThat(toNobody.closeReason()).isEqualTo(CloseReason.UNREACHABLE);
+            pair.pumpUntil("the close", () -> pair.clientCloseReason() != null);
+            assertThat(pair.clientCloseReason()).isEqualTo(CloseReason.PEER_LOST);
+            final Connection unreachable = pair.client().connect(pair.relay().address(), pair);
+            pair.pumpUntil("the second close", () -> unreachable.closeReason() != null);
+            assertThat(unreachable.closeReason()).isEqualTo(CloseReason.UNREACHABLE);
         }
     }
 
     @Tag("alone")
     @Test
-    void shouldNoticeASilentPeerWithinItsLiveness() throws IOException {
-        undisturbed(pauses -> {
-            try (EchoPair pair = new EchoPair("udp?liveness=500ms").opened()) {
-                final long beganNs = System.nanoTime();
+    void shouldDetectSilentPeerWithinIdleTimeout() throws IOException {
+        retryOnStall(stalls -> {
+            try (EchoPair pair = new EchoPair("udp?liveness=500ms").awaitOpen()) {
+                final long startNs = System.nanoTime();
                 pair.roundTrip();
-                while (pair.end() == null) {
-                    pauses.look();
-                    pair.client().poll(1); // and the relay carries nothing
-                    assertThat(System.nanoTime() - beganNs).isLessThan(PATIENCE.toNanos());
+                while (pair.clientCloseReason() == null) {
+                    stalls.sample();
+                    pair.client().poll(1); // the relay is not pumped
+                    assertThat(System.nanoTime() - startNs).isLessThan(TIMEOUT.toNanos());
                 }
-                assertThat(pair.end()).isEqualTo(CloseReason.PEER_LOST);
-                assertThat(System.nanoTime() - beganNs)
+                assertThat(pair.clientCloseReason()).isEqualTo(CloseReason.PEER_LOST);
+                assertThat(System.nanoTime() - startNs)
                         .isGreaterThan(Duration.ofMillis(400).toNanos());
             }
         });
@@ -131,42 +132,42 @@ class DatagramNodeIT {
 
     @Tag("alone")
     @Test
-    void shouldNotTakeAPeerForDeadWhoseMessagesWait() throws IOException {
-        undisturbed(pauses -> {
-            try (EchoPair pair = new EchoPair("arq-selective?liveness=500ms&sends=gathered").opened()) {
+    void shouldNotTimeOutPeerWithUndeliveredMessages() throws IOException {
+        retryOnStall(stalls -> {
+            try (EchoPair pair = new EchoPair("arq-selective?liveness=500ms&sends=batched").awaitOpen()) {
                 final UnsafeBuffer message = new UnsafeBuffer(new byte[4]);
                 SendStatus status = SendStatus.ACCEPTED;
                 while (status == SendStatus.ACCEPTED) {
                     status = pair.connection().send(message, 0, 4);
                 }
                 pair.connection().flush();
-                final long beganNs = System.nanoTime();
-                while (System.nanoTime() - beganNs < Duration.ofSeconds(2).toNanos()) {
-                    pauses.look();
+                final long startNs = System.nanoTime();
+                while (System.nanoTime() - startNs < Duration.ofSeconds(2).toNanos()) {
+                    stalls.sample();
                     pair.client().poll(16);
                     pair.relay().pump();
-                    pair.server().poll(1); // each finds a message that has waited long
+                    pair.server().poll(1); // each poll delivers one message from the backlog
                     pair.relay().pump();
-                    LockSupport.parkNanos(5_000_000); // a datagram has nearly two hundred messages
+                    LockSupport.parkNanos(5_000_000); // a datagram holds nearly 200 messages
                 }
-                assertThat(pair.serverEnds()).isEmpty();
-                assertThat(pair.end()).isNull();
+                assertThat(pair.serverCloseReasons()).isEmpty();
+                assertThat(pair.clientCloseReason()).isNull();
             }
         });
     }
 
     @Tag("alone")
     @Test
-    void shouldLiveOnWhileNothingIsSaid() throws IOException {
-        undisturbed(pauses -> {
-            try (EchoPair pair = new EchoPair("udp?liveness=500ms").opened()) {
-                final long beganNs = System.nanoTime();
-                pair.until("three times the liveness", () -> {
-                    pauses.look();
-                    return System.nanoTime() - beganNs > Duration.ofMillis(1500).toNanos();
+    void shouldKeepIdleConnectionAlive() throws IOException {
+        retryOnStall(stalls -> {
+            try (EchoPair pair = new EchoPair("udp?liveness=500ms").awaitOpen()) {
+                final long startNs = System.nanoTime();
+                pair.pumpUntil("three times the liveness", () -> {
+                    stalls.sample();
+                    return System.nanoTime() - startNs > Duration.ofMillis(1500).toNanos();
                 });
-                assertThat(pair.end()).isNull();
-                assertThat(pair.serverEnds()).isEmpty();
+                assertThat(pair.clientCloseReason()).isNull();
+                assertThat(pair.serverCloseReasons()).isEmpty();
                 pair.roundTrip();
             }
         });
@@ -174,7 +175,7 @@ class DatagramNodeIT {
 
     @Test
     void shouldFreeThePortOfAClosedListenerWithItsLastConnection() throws IOException {
-        try (EchoPair pair = new EchoPair("udp").opened()) {
+        try (EchoPair pair = new EchoPair("udp").awaitOpen()) {
             pair.roundTrip();
             final Address address = pair.listener().address();
             pair.listener().close();
@@ -182,7 +183,8 @@ class DatagramNodeIT {
             assertThatThrownBy(() -> pair.server().listen(address, (c, b, o, l) -> Delivery.CONSUMED))
                     .hasMessageContaining("is taken");
             pair.connection().close();
-            pair.until("the server's end", () -> !pair.serverEnds().isEmpty());
+            pair.pumpUntil(
+                    "the server-side close", () -> !pair.serverCloseReasons().isEmpty());
             pair.server().listen(address, (c, b, o, l) -> Delivery.CONSUMED).close();
         }
     }
@@ -207,9 +209,9 @@ class DatagramNodeIT {
             }
             final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
             final int count = 2_000;
-            long least = Long.MAX_VALUE;
-            final long beganNs = System.nanoTime();
-            while (least > 0 && System.nanoTime() - beganNs < 3 * PATIENCE.toNanos()) {
+            long minAllocatedBytes = Long.MAX_VALUE;
+            final long startNs = System.nanoTime();
+            while (minAllocatedBytes > 0 && System.nanoTime() - startNs < 3 * TIMEOUT.toNanos()) {
                 final long before =
                         bean.getThreadAllocatedBytes(Thread.currentThread().getId());
                 for (int i = 0; i < count; i++) {
@@ -220,20 +222,23 @@ class DatagramNodeIT {
                         connection.poll(16);
                     }
                 }
-                least = Math.min(
-                        least,
+                minAllocatedBytes = Math.min(
+                        minAllocatedBytes,
                         bean.getThreadAllocatedBytes(Thread.currentThread().getId()) - before);
             }
-            assertThat(least).as("bytes for " + count + " echoes at both ends").isZero();
+            assertThat(minAllocatedBytes)
+                    .as("bytes for " + count + " echoes at both ends")
+                    .isZero();
         }
         assertThat(errors).isEmpty();
     }
 
-    /** Two nodes with threads of their own, each of whose callbacks sends on the other's connection. */
+    /** Uses two nodes with internal threads whose callbacks send on each other's connection. */
     @Test
     void shouldNotDeadlockWhenTwoNodesForwardToEachOther() throws InterruptedException {
         final int rounds = 20_000;
-        final ConfiguredTransport transport = Transports.installed().resolve("arq-selective?driving=own&idle=yield");
+        final ConfiguredTransport transport =
+                Transports.installed().resolve("arq-selective?threading=internal&idle=yield");
         final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
         final CountDownLatch passed = new CountDownLatch(rounds);
         try (Node echo = transport.open(NodeContext.named("echo", errors::add));
@@ -244,15 +249,17 @@ class DatagramNodeIT {
             final List<Connection> both = new ArrayList<>();
             both.add(left.connect(address, (c, b, o, l) -> forward(both.get(1), b, o, l, passed)));
             both.add(right.connect(address, (c, b, o, l) -> forward(both.get(0), b, o, l, passed)));
-            Connections.awaitOpen(left, both.get(0), PATIENCE);
-            Connections.awaitOpen(right, both.get(1), PATIENCE);
+            Connections.awaitOpen(left, both.get(0), TIMEOUT);
+            Connections.awaitOpen(right, both.get(1), TIMEOUT);
             final UnsafeBuffer token = new UnsafeBuffer(new byte[32]);
             for (int i = 0; i < 16; i++) {
                 both.get(i % 2).send(token, 0, 32);
             }
             long remaining = rounds;
-            while (!passed.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                assertThat(passed.getCount()).as("left, and no longer fewer").isLessThan(remaining);
+            while (!passed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                assertThat(passed.getCount())
+                        .as("remaining rounds must decrease")
+                        .isLessThan(remaining);
                 remaining = passed.getCount();
             }
         }
@@ -260,38 +267,38 @@ class DatagramNodeIT {
     }
 
     /**
-     * Tries again what failed while this thread was held up for so long that either end was right to take the other for dead: it drives
-     * both.
+     * Retries a failed trial if this thread, which polls both nodes, stalled long enough to cause a legitimate idle
+     * timeout.
      */
-    private static void undisturbed(final Trial trial) throws IOException {
+    private static void retryOnStall(final Trial trial) throws IOException {
         for (int attempt = 1; ; attempt++) {
-            final Pauses pauses = new Pauses();
+            final PauseTracker stalls = new PauseTracker();
             try {
-                trial.run(pauses);
+                trial.run(stalls);
                 return;
             } catch (final AssertionError e) {
-                pauses.look();
-                if (attempt == 10 || pauses.longestNs < Duration.ofMillis(100).toNanos()) {
+                stalls.sample();
+                if (attempt == 10 || stalls.maxStallNs < Duration.ofMillis(100).toNanos()) {
                     throw e;
                 }
             }
         }
     }
 
-    /** What {@link #undisturbed} does. */
+    /** A test body for {@link #retryOnStall}. */
     @FunctionalInterface
     private interface Trial {
-        void run(Pauses pauses) throws IOException;
+        void run(PauseTracker stalls) throws IOException;
     }
 
-    /** How long this thread was away between two looks. */
-    private static final class Pauses {
+    /** Tracks the longest interval between two samples. */
+    private static final class PauseTracker {
         private long lastNs = System.nanoTime();
-        private long longestNs;
+        private long maxStallNs;
 
-        void look() {
+        void sample() {
             final long nowNs = System.nanoTime();
-            longestNs = Math.max(longestNs, nowNs - lastNs);
+            maxStallNs = Math.max(maxStallNs, nowNs - lastNs);
             lastNs = nowNs;
         }
     }

@@ -26,20 +26,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A client and an echo server with a relay between them, all driven by the thread of the test. */
 final class EchoPair implements ConnectionHandler, AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
-    private final List<CloseReason> serverEnds = new ArrayList<>();
-    private final List<Integer> served = new ArrayList<>();
-    private final List<Integer> answers = new ArrayList<>();
+    private final List<CloseReason> serverCloseReasons = new ArrayList<>();
+    private final List<Integer> serverReceived = new ArrayList<>();
+    private final List<Integer> responses = new ArrayList<>();
     private final Node server;
     private final Node client;
     private final Listener listener;
-    private final Relay relay;
+    private final RecordingUdpProxy relay;
     private final Connection connection;
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[Integer.BYTES]);
-    private @Nullable CloseReason end;
-    private int number;
+    private @Nullable CloseReason clientCloseReason;
+    private int sequence;
 
     EchoPair(final String spec) throws IOException {
         this(spec, spec);
@@ -48,32 +48,32 @@ final class EchoPair implements ConnectionHandler, AutoCloseable {
     EchoPair(final String serverSpec, final String clientSpec) throws IOException {
         final var transport = Transports.installed().resolve(serverSpec);
         server = transport.open(NodeContext.named("server", errors::add));
-        listener = server.listen(transport.loopbackAddress(), new Echo());
-        relay = new Relay(listener.address());
+        listener = server.listen(transport.loopbackAddress(), new ServerHandler());
+        relay = new RecordingUdpProxy(listener.address());
         client = Transports.installed().resolve(clientSpec).open(NodeContext.named("client", errors::add));
         connection = client.connect(relay.address(), this);
     }
 
-    EchoPair opened() throws IOException {
-        until("an open connection", () -> connection.state() == ConnectionState.OPEN);
+    EchoPair awaitOpen() throws IOException {
+        pumpUntil("an open connection", () -> connection.state() == ConnectionState.OPEN);
         return this;
     }
 
-    /** Sends a message and waits for its echo, and for no other. */
+    /** Sends a message and asserts that exactly its echo is received. */
     void roundTrip() throws IOException {
-        message.putInt(0, ++number);
-        answers.clear();
+        message.putInt(0, ++sequence);
+        responses.clear();
         assertThat(connection.send(message, 0, Integer.BYTES)).isEqualTo(SendStatus.ACCEPTED);
-        until("the echo of message " + number, () -> !answers.isEmpty());
-        assertThat(answers).containsExactly(number);
+        pumpUntil("the echo of message " + sequence, () -> !responses.isEmpty());
+        assertThat(responses).containsExactly(sequence);
     }
 
-    void until(final String what, final BooleanSupplier condition) throws IOException {
-        final long beganNs = System.nanoTime();
+    void pumpUntil(final String description, final BooleanSupplier condition) throws IOException {
+        final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             pump();
-            if (System.nanoTime() - beganNs > PATIENCE.toNanos()) {
-                throw new AssertionError("waited in vain for " + what + "; " + connection + "; server "
+            if (System.nanoTime() - startNs > TIMEOUT.toNanos()) {
+                throw new AssertionError("timed out waiting for " + description + "; " + connection + "; server "
                         + counters(server) + "; client " + counters(client));
             }
         }
@@ -87,14 +87,14 @@ final class EchoPair implements ConnectionHandler, AutoCloseable {
     }
 
     static Map<String, Long> counters(final Node node) {
-        return ((CountsDatagrams) node).datagramCounters();
+        return ((DatagramCounterSource) node).datagramCounters();
     }
 
-    long atServer(final String counter) {
+    long serverCounter(final String counter) {
         return counters(server).get(counter);
     }
 
-    long atClient(final String counter) {
+    long clientCounter(final String counter) {
         return counters(client).get(counter);
     }
 
@@ -110,7 +110,7 @@ final class EchoPair implements ConnectionHandler, AutoCloseable {
         return listener;
     }
 
-    Relay relay() {
+    RecordingUdpProxy relay() {
         return relay;
     }
 
@@ -118,29 +118,29 @@ final class EchoPair implements ConnectionHandler, AutoCloseable {
         return connection;
     }
 
-    /** The numbers of the messages that the server's handler got, in order. */
-    List<Integer> served() {
-        return served;
+    /** Returns the sequence numbers that the server's handler received, in order. */
+    List<Integer> serverReceived() {
+        return serverReceived;
     }
 
-    List<CloseReason> serverEnds() {
-        return serverEnds;
+    List<CloseReason> serverCloseReasons() {
+        return serverCloseReasons;
     }
 
     @Nullable
-    CloseReason end() {
-        return end;
+    CloseReason clientCloseReason() {
+        return clientCloseReason;
     }
 
     @Override
     public Delivery onMessage(final Connection from, final DirectBuffer buffer, final int offset, final int length) {
-        answers.add(buffer.getInt(offset));
+        responses.add(buffer.getInt(offset));
         return Delivery.CONSUMED;
     }
 
     @Override
     public void onClosed(final Connection closed, final CloseReason reason) {
-        end = reason;
+        clientCloseReason = reason;
     }
 
     @Override
@@ -151,20 +151,20 @@ final class EchoPair implements ConnectionHandler, AutoCloseable {
         assertThat(errors).isEmpty();
     }
 
-    private final class Echo implements ConnectionHandler {
+    private final class ServerHandler implements ConnectionHandler {
         @Override
         public Delivery onMessage(
                 final Connection from, final DirectBuffer buffer, final int offset, final int length) {
             if (from.send(buffer, offset, length) != SendStatus.ACCEPTED) {
                 return Delivery.RETRY;
             }
-            served.add(buffer.getInt(offset));
+            serverReceived.add(buffer.getInt(offset));
             return Delivery.CONSUMED;
         }
 
         @Override
         public void onClosed(final Connection closed, final CloseReason reason) {
-            serverEnds.add(reason);
+            serverCloseReasons.add(reason);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Tests of the shell around the datagram layer, over real sockets. */
+/** Tests of the datagram nodes over real sockets. */
 @NullMarked
 package io.fizeau.transports.datagram.node;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.datagram.session.DatagramTrace.Event;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.trace.NodeTraces.TraceRecorder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -20,15 +20,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TraceFileTest {
     private static final TraceHeader HEADER =
-            new TraceHeader(0xfedcba9876543210L, TraceHeader.Role.SERVER, 4711, "arq-nak", "far end", "boot-1");
+            new TraceHeader(0xfedcba9876543210L, TraceRole.SERVER, 4711, "arq-nak", "far end", "boot-1");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void shouldReadWhatWasWritten() throws IOException {
         final TraceRecorder recorder = new TraceRecorder(HEADER, 100);
-        for (final Event event : Event.values()) {
+        for (final DatagramTraceEvent event : DatagramTraceEvent.values()) {
             recorder.record(
                     1_000 + event.name().length(),
                     event,
@@ -37,17 +37,18 @@ class TraceFileTest {
                     -event.name().length());
         }
 
-        final Path file = TraceFile.write(folder.resolve("made/for/it"), recorder.trace());
+        final Path file = TraceFile.write(directory.resolve("made/for/it"), recorder.trace());
         final Trace read = TraceFile.read(file);
 
         assertThat(file).hasFileName("4711-far_end-fedcba9876543210-server.trace");
         assertThat(read.header()).isEqualTo(HEADER);
-        assertThat(read.size()).isEqualTo(Event.values().length);
-        assertThat(read.notKept()).isZero();
+        assertThat(read.size()).isEqualTo(DatagramTraceEvent.values().length);
+        assertThat(read.droppedCount()).isZero();
         for (int i = 0; i < read.size(); i++) {
-            final Event event = List.of(Event.values()).get(i);
+            final DatagramTraceEvent event =
+                    List.of(DatagramTraceEvent.values()).get(i);
             assertThat(read.event(i)).isEqualTo(event);
-            assertThat(read.nowNs(i)).isEqualTo(1_000 + event.name().length());
+            assertThat(read.timestampNs(i)).isEqualTo(1_000 + event.name().length());
             assertThat(read.number(i)).isEqualTo(Long.MAX_VALUE);
             assertThat(read.sequence(i)).isEqualTo(-1);
             assertThat(read.length(i)).isEqualTo(-event.name().length());
@@ -55,45 +56,45 @@ class TraceFileTest {
     }
 
     @Test
-    void shouldKeepThePlaceOfEachEventInTheFormat() {
-        // A file of version 1 means these. Whoever changes the order makes a new version.
-        assertThat(Event.values())
+    void shouldKeepEventOrdinalsStable() {
+        // Version 1 of the format has these ordinals. Changing the order requires a new version.
+        assertThat(DatagramTraceEvent.values())
                 .startsWith(
-                        Event.ACCEPTED,
-                        Event.SENT,
-                        Event.RESENT,
-                        Event.ACKNOWLEDGED,
-                        Event.LOST,
-                        Event.TIMEOUT,
-                        Event.RECEIVED,
-                        Event.DUPLICATE,
-                        Event.REQUESTED,
-                        Event.RESTORED,
-                        Event.DELIVERED,
-                        Event.DISCARDED);
+                        DatagramTraceEvent.ACCEPTED,
+                        DatagramTraceEvent.SENT,
+                        DatagramTraceEvent.RETRANSMITTED,
+                        DatagramTraceEvent.ACKNOWLEDGED,
+                        DatagramTraceEvent.LOST,
+                        DatagramTraceEvent.TIMEOUT,
+                        DatagramTraceEvent.RECEIVED,
+                        DatagramTraceEvent.DUPLICATE,
+                        DatagramTraceEvent.NAK_SENT,
+                        DatagramTraceEvent.RECOVERED,
+                        DatagramTraceEvent.DELIVERED,
+                        DatagramTraceEvent.DISCARDED);
     }
 
     @Test
-    void shouldKeepTheOldestRecordsAndCountTheOthers() throws IOException {
+    void shouldKeepOldestRecordsAndCountDroppedOnes() throws IOException {
         final TraceRecorder recorder = new TraceRecorder(HEADER, 3);
         for (int i = 0; i < 10; i++) {
-            recorder.record(i, Event.SENT, i, i, 1);
+            recorder.record(i, DatagramTraceEvent.SENT, i, i, 1);
         }
 
-        final Trace read = TraceFile.read(TraceFile.write(folder, recorder.trace()));
+        final Trace read = TraceFile.read(TraceFile.write(directory, recorder.trace()));
 
         assertThat(read.size()).isEqualTo(3);
-        assertThat(read.nowNs(2)).isEqualTo(2);
-        assertThat(read.notKept()).isEqualTo(7);
+        assertThat(read.timestampNs(2)).isEqualTo(2);
+        assertThat(read.droppedCount()).isEqualTo(7);
     }
 
     @Test
-    void shouldNotChangeAViewByLaterRecords() {
+    void shouldNotChangeSnapshotOnLaterRecords() {
         final TraceRecorder recorder = new TraceRecorder(HEADER, 3);
-        recorder.record(1, Event.SENT, 1, 1, 1);
+        recorder.record(1, DatagramTraceEvent.SENT, 1, 1, 1);
 
         final Trace view = recorder.trace();
-        recorder.record(2, Event.SENT, 2, 2, 2);
+        recorder.record(2, DatagramTraceEvent.SENT, 2, 2, 2);
 
         assertThat(view.size()).isEqualTo(1);
         assertThat(recorder.trace().size()).isEqualTo(2);
@@ -104,32 +105,32 @@ class TraceFileTest {
         final var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long id = Thread.currentThread().getId();
         final TraceRecorder recorder = new TraceRecorder(HEADER, 100_000);
-        long least = Long.MAX_VALUE;
+        long minAllocatedBytes = Long.MAX_VALUE;
         for (int round = 0; round < 20; round++) {
             final long before = threads.getThreadAllocatedBytes(id);
             for (int i = 0; i < 10_000; i++) {
-                recorder.record(i, Event.SENT, i, i, 1);
+                recorder.record(i, DatagramTraceEvent.SENT, i, i, 1);
             }
-            least = Math.min(least, threads.getThreadAllocatedBytes(id) - before);
+            minAllocatedBytes = Math.min(minAllocatedBytes, threads.getThreadAllocatedBytes(id) - before);
         }
 
-        assertThat(least).isLessThan(1_000);
+        assertThat(minAllocatedBytes).isLessThan(1_000);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 7, 20, 55, 60, 90, 161})
-    void shouldRefuseAFileThatIsCutShort(final int bytes) throws IOException {
-        final Path file = written();
+    void shouldRejectTruncatedFile(final int bytes) throws IOException {
+        final Path file = writeTrace();
         final byte[] whole = Files.readAllBytes(file);
         assertThat(whole.length).isGreaterThan(bytes);
         Files.write(file, Arrays.copyOf(whole, bytes));
 
-        assertRefused(file);
+        assertRejected(file);
     }
 
     @Test
-    void shouldRefuseAYoungerVersionAndSayBoth() throws IOException {
-        final Path file = written();
+    void shouldRejectNewerVersionAndReportBothVersions() throws IOException {
+        final Path file = writeTrace();
         final byte[] bytes = Files.readAllBytes(file);
         bytes[8] = 9;
         Files.write(file, bytes);
@@ -140,28 +141,28 @@ class TraceFileTest {
     }
 
     @Test
-    void shouldNeverThrowAnythingButOneLineForAlteredFiles() throws IOException {
-        final Path file = written();
+    void shouldReportCorruptFilesWithOneLineError() throws IOException {
+        final Path file = writeTrace();
         final byte[] good = Files.readAllBytes(file);
-        int refused = 0;
-        for (int at = 0; at < good.length; at++) {
+        int rejected = 0;
+        for (int index = 0; index < good.length; index++) {
             for (final int value : new int[] {0xff, 0x7f, 0x80}) {
                 final byte[] bytes = good.clone();
-                bytes[at] = (byte) value;
+                bytes[index] = (byte) value;
                 Files.write(file, bytes);
                 try {
                     TraceFile.read(file);
                 } catch (final TransportException e) {
                     assertThat(e.getMessage()).doesNotContain("\n").contains(file.toString());
-                    refused++;
+                    rejected++;
                 }
             }
         }
-        assertThat(refused).isGreaterThan(100);
+        assertThat(rejected).isGreaterThan(100);
     }
 
     @Test
-    void shouldReadTheSettingsOfThisJvm() {
+    void shouldParseSettings() {
         assertThat(TraceSettings.parse("", "")).isEqualTo(new TraceSettings(0, Optional.empty()));
         assertThat(TraceSettings.parse("/x", ""))
                 .isEqualTo(new TraceSettings(TraceSettings.DEFAULT_RECORDS, Optional.of(Path.of("/x"))));
@@ -170,15 +171,15 @@ class TraceFileTest {
         assertThatThrownBy(() -> TraceSettings.parse("", "-1")).hasMessageContaining("0 to ");
     }
 
-    private Path written() throws IOException {
+    private Path writeTrace() throws IOException {
         final TraceRecorder recorder = new TraceRecorder(HEADER, 10);
-        recorder.record(1, Event.ACCEPTED, 0, 5, 5);
-        recorder.record(2, Event.SENT, 0, 5, 100);
-        recorder.record(3, Event.DELIVERED, 0, -1, 100);
-        return TraceFile.write(folder, recorder.trace());
+        recorder.record(1, DatagramTraceEvent.ACCEPTED, 0, 5, 5);
+        recorder.record(2, DatagramTraceEvent.SENT, 0, 5, 100);
+        recorder.record(3, DatagramTraceEvent.DELIVERED, 0, -1, 100);
+        return TraceFile.write(directory, recorder.trace());
     }
 
-    private static void assertRefused(final Path file) {
+    private static void assertRejected(final Path file) {
         assertThatThrownBy(() -> TraceFile.read(file))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining(file.toString());

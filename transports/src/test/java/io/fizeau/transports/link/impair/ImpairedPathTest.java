@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.sun.management.ThreadMXBean;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.transports.link.impair.ImpairedPath.Fate;
-import io.fizeau.transports.link.impair.ImpairedPath.PacketSink;
-import io.fizeau.transports.link.impair.ImpairedPath.PathLimits;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,20 +20,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ImpairedPathTest {
     private static final long MS = 1_000_000;
-    /** So late that the clock runs over its end within a test. */
+    /** Close to {@code Long.MAX_VALUE}, so that the clock overflows during a test. */
     private static final long START_NS = Long.parseLong("9223372036800000000");
 
-    private static final String EVERYTHING =
+    private static final String ALL_IMPAIRMENTS =
             "loss=2%:burst=3:drops=5;700:blackout=20ms+3ms:delay=5ms:jitter=2ms:reorder=5%"
-                    + ":places=3:duplicate=3%:corrupt=4%:rate=20mbit:queue=8k";
+                    + ":distance=3:duplicate=3%:corrupt=4%:rate=20mbit:queue=8k";
 
-    /** Enough for 100 000 packets a second and 80 ms, of 2 KiB at most: 16 MiB. */
+    /** Enough for 80 ms at 100 000 packets per second, with up to 2 KiB each: 16 MiB. */
     private static final PathLimits LIMITS = new PathLimits(8192, 2048, 0, 0);
 
     private final UnsafeBuffer packet = new UnsafeBuffer(new byte[4096]);
 
-    /** Hands out in virtual time, each packet at the instant when it is due. */
-    private final class Run {
+    /** Releases each packet exactly at its due time, in virtual time. */
+    private final class Simulation {
         private final ImpairedPath path;
         private final List<Integer> order = new ArrayList<>();
         private final List<Long> times = new ArrayList<>();
@@ -44,15 +41,15 @@ class ImpairedPathTest {
         private int index;
         private long clockNs;
 
-        Run(final String text) {
+        Simulation(final String text) {
             this(text, LIMITS);
         }
 
-        Run(final String text, final PathLimits limits) {
-            path = Impairment.parse(text).path(Direction.TO_SERVER, limits);
+        Simulation(final String text, final PathLimits limits) {
+            path = Impairment.parse(text).newPath(LinkDirection.TO_SERVER, limits);
         }
 
-        Fate offer(final long nowNs, final int length) {
+        PacketDisposition offer(final long nowNs, final int length) {
             drain(nowNs);
             packet.setMemory(0, length, (byte) 0);
             packet.putInt(0, index++);
@@ -85,219 +82,227 @@ class ImpairedPathTest {
                 "loss=1%:burst=4:seed=42",
                 "loss=1%:delay=3ms:jitter=1ms:reorder=2%:duplicate=5%:corrupt=5%:rate=1gbit:seed=42"
             })
-    void shouldLoseWhatWasForetoldWhateverElseHappens(final String text) {
-        final Run run = new Run(text);
+    void shouldLosePredictedPacketsRegardlessOfOtherImpairments(final String text) {
+        final Simulation simulation = new Simulation(text);
         final List<Integer> lost = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
-            if (run.offer(i * 50_000L, 64) == Fate.LOSS) {
+            if (simulation.offer(i * 50_000L, 64) == PacketDisposition.LOSS) {
                 lost.add(i);
             }
         }
-        final int[] foretold = Impairment.parse(text).lostOfFirst(Direction.TO_SERVER, 20_000);
-        assertThat(lost.stream().mapToInt(Integer::intValue).toArray()).isEqualTo(foretold);
-        assertThat(run.path.counts().lostByLoss()).isEqualTo(foretold.length);
+        final int[] predicted = Impairment.parse(text).lostIndices(LinkDirection.TO_SERVER, 20_000);
+        assertThat(lost.stream().mapToInt(Integer::intValue).toArray()).isEqualTo(predicted);
+        assertThat(simulation.path.counts().lostByLoss()).isEqualTo(predicted.length);
         if (!text.contains("burst")) {
-            assertThat(foretold).hasSize(212);
+            assertThat(predicted).hasSize(212);
         }
     }
 
     @Test
     void shouldLoseTheSamePacketsAfterABlackoutAsWithoutIt() {
-        final Run plain = new Run("gilbert=0.05/0.2:drops=900:seed=5");
-        final Run dark = new Run("gilbert=0.05/0.2:drops=900:seed=5:blackout=100ms+200ms");
+        final Simulation plain = new Simulation("gilbert=0.05/0.2:drops=900:seed=5");
+        final Simulation withBlackout = new Simulation("gilbert=0.05/0.2:drops=900:seed=5:blackout=100ms+200ms");
         for (int i = 0; i < 2_000; i++) {
-            final Fate fate = plain.offer(i * MS, 64);
-            final boolean isDark = i >= 100 && i < 300;
-            assertThat(dark.offer(i * MS, 64)).as("packet %d", i).isEqualTo(isDark ? Fate.BLACKOUT : fate);
+            final PacketDisposition disposition = plain.offer(i * MS, 64);
+            final boolean isInBlackout = i >= 100 && i < 300;
+            assertThat(withBlackout.offer(i * MS, 64))
+                    .as("packet %d", i)
+                    .isEqualTo(isInBlackout ? PacketDisposition.BLACKOUT : disposition);
         }
         assertThat(plain.path.counts().lostByLoss()).isGreaterThan(200);
     }
 
     @Test
     void shouldDelayExactly() {
-        final Run run = new Run("delay=5ms");
+        final Simulation simulation = new Simulation("delay=5ms");
         for (int i = 0; i < 1_000; i++) {
-            assertThat(run.offer(i * 137L, 100)).isEqualTo(Fate.HELD);
+            assertThat(simulation.offer(i * 137L, 100)).isEqualTo(PacketDisposition.HELD);
         }
-        run.finish();
+        simulation.finish();
         for (int i = 0; i < 1_000; i++) {
-            assertThat(run.order.get(i)).isEqualTo(i);
-            assertThat(run.times.get(i)).isEqualTo(i * 137L + 5 * MS);
+            assertThat(simulation.order.get(i)).isEqualTo(i);
+            assertThat(simulation.times.get(i)).isEqualTo(i * 137L + 5 * MS);
         }
-        final PathCounts counts = run.path.counts();
-        assertThat(meanRealisedDelayNs(counts)).isEqualTo(5 * MS);
+        final PathCounts counts = simulation.path.counts();
+        assertThat(meanActualDelayNs(counts)).isEqualTo(5 * MS);
         assertThat(counts.delayed()).isEqualTo(1_000);
-        assertThat(counts.maxLateNs()).isZero();
+        assertThat(counts.maxDelayErrorNs()).isZero();
     }
 
     @Test
-    void shouldMeasureHowLateItWasPolled() {
-        final ImpairedPath path = Impairment.parse("delay=2ms").path(Direction.TO_CLIENT, LIMITS);
+    void shouldMeasureDelayErrorOfLatePoll() {
+        final ImpairedPath path = Impairment.parse("delay=2ms").newPath(LinkDirection.TO_CLIENT, LIMITS);
         path.offer(0, packet, 0, 10);
         path.offer(1 * MS, packet, 0, 10);
         assertThat(path.poll(2 * MS - 1, (b, o, l) -> true)).isZero();
         assertThat(path.nextReleaseNs()).isEqualTo(2 * MS);
         assertThat(path.poll(4 * MS, (b, o, l) -> true)).isEqualTo(2);
-        assertThat(path.counts().lateNs()).isEqualTo(3 * MS);
-        assertThat(path.counts().maxLateNs()).isEqualTo(2 * MS);
+        assertThat(path.counts().delayErrorNs()).isEqualTo(3 * MS);
+        assertThat(path.counts().maxDelayErrorNs()).isEqualTo(2 * MS);
         assertThat(meanIntendedDelayNs(path.counts())).isEqualTo(2 * MS);
         assertThat(path.nextReleaseNs()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
     void shouldDrawTheDelayUniformlyAndKeepTheOrder() {
-        final Run run = new Run("delay=5ms:jitter=2ms:seed=3");
+        final Simulation simulation = new Simulation("delay=5ms:jitter=2ms:seed=3");
         final int count = 20_000;
         double squares = 0;
         for (int i = 0; i < count; i++) {
-            run.offer(i * (10 * MS), 10);
+            simulation.offer(i * (10 * MS), 10);
         }
-        run.finish();
+        simulation.finish();
         for (int i = 0; i < count; i++) {
-            final double delayMs = (run.times.get(i) - i * (10 * MS)) / (double) MS;
+            final double delayMs = (simulation.times.get(i) - i * (10 * MS)) / (double) MS;
             assertThat(delayMs).isBetween(3.0, 7.0);
             squares += (delayMs - 5) * (delayMs - 5);
         }
-        assertThat(meanIntendedDelayNs(run.path.counts())).isCloseTo(5 * MS, within(0.03 * MS));
+        assertThat(meanIntendedDelayNs(simulation.path.counts())).isCloseTo(5 * MS, within(0.03 * MS));
         assertThat(squares / count).as("variance of a uniform width of 4").isCloseTo(16 / 12.0, within(0.03));
-        final Run dense = new Run("delay=5ms:jitter=2ms:seed=3");
+        final Simulation dense = new Simulation("delay=5ms:jitter=2ms:seed=3");
         for (int i = 0; i < 2_000; i++) {
             dense.offer(i * 1_000L, 10);
         }
         dense.finish();
         assertThat(dense.order).isSorted();
-        assertThat(dense.path.counts().maxLateNs())
+        assertThat(dense.path.counts().maxDelayErrorNs())
                 .as("none is due before the one before it")
                 .isZero();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 64})
-    void shouldLetExactlySoManyOvertake(final int places) {
-        final Run run = new Run("reorder=3%:places=" + places + ":hold=10s:seed=11");
+    void shouldReorderByExactDistance(final int distance) {
+        final Simulation simulation = new Simulation("reorder=3%:distance=" + distance + ":hold=10s:seed=11");
         final int count = 10_000;
         for (int i = 0; i < count; i++) {
-            run.offer(i, 10);
+            simulation.offer(i, 10);
         }
-        run.finish();
-        final PathCounts counts = run.path.counts();
-        assertThat(run.order).hasSize(count).doesNotHaveDuplicates();
+        simulation.finish();
+        final PathCounts counts = simulation.path.counts();
+        assertThat(simulation.order).hasSize(count).doesNotHaveDuplicates();
         final int[] overtakers = new int[count];
         for (int at = 0; at < count; at++) {
-            for (int before = Math.max(0, at - 4 * places); before < at; before++) {
-                overtakers[run.order.get(at)] += run.order.get(before) > run.order.get(at) ? 1 : 0;
+            for (int before = Math.max(0, at - 4 * distance); before < at; before++) {
+                overtakers[simulation.order.get(at)] += simulation.order.get(before) > simulation.order.get(at) ? 1 : 0;
             }
         }
         int overtaken = 0;
         for (int i = 0; i < count; i++) {
             if (overtakers[i] != 0) {
                 overtaken++;
-                if (i < count - 4 * places) {
-                    assertThat(overtakers[i]).as("packet %d", i).isEqualTo(places);
+                if (i < count - 4 * distance) {
+                    assertThat(overtakers[i]).as("packet %d", i).isEqualTo(distance);
                 }
             }
         }
         assertThat(counts.reordered()).isCloseTo(300, Percentage.withPercentage(20));
-        assertThat((long) overtaken).isBetween(counts.reordered(), counts.reordered() + counts.cutShort());
+        assertThat((long) overtaken).isBetween(counts.reordered(), counts.reordered() + counts.reorderTimeouts());
     }
 
     @Test
-    void shouldNotHoldAPacketForeverThatNobodyOvertakes() {
-        final Run run = new Run("reorder=50%:places=1:hold=10ms:delay=2ms:seed=1");
+    void shouldReleaseHeldPacketWhenHoldExpires() {
+        final Simulation simulation = new Simulation("reorder=50%:distance=1:hold=10ms:delay=2ms:seed=1");
         for (int i = 0; i < 100; i++) {
-            run.offer(i * (100 * MS), 10);
+            simulation.offer(i * (100 * MS), 10);
         }
-        run.finish();
-        assertThat(run.order).hasSize(100).isSorted();
-        assertThat(run.path.counts().reordered()).isZero();
-        assertThat(run.path.counts().cutShort()).isBetween(30L, 70L);
+        simulation.finish();
+        assertThat(simulation.order).hasSize(100).isSorted();
+        assertThat(simulation.path.counts().reordered()).isZero();
+        assertThat(simulation.path.counts().reorderTimeouts()).isBetween(30L, 70L);
         for (int i = 0; i < 100; i++) {
-            assertThat(run.times.get(i) - i * (100 * MS)).isIn(2 * MS, 12 * MS);
+            assertThat(simulation.times.get(i) - i * (100 * MS)).isIn(2 * MS, 12 * MS);
         }
     }
 
     @Test
     void shouldEndAHoldBeforeAPacketThatIsDueLater() {
-        final Run run = new Run("reorder=50%:places=1:hold=1ms:delay=20ms:seed=1");
+        final Simulation simulation = new Simulation("reorder=50%:distance=1:hold=1ms:delay=20ms:seed=1");
         for (int i = 0; i < 100; i++) {
-            run.offer(i * (5 * MS), 10);
+            simulation.offer(i * (5 * MS), 10);
         }
-        run.finish();
-        assertThat(run.order).hasSize(100).isSorted();
+        simulation.finish();
+        assertThat(simulation.order).hasSize(100).isSorted();
         for (int i = 0; i < 100; i++) {
-            assertThat(run.times.get(i) - i * (5 * MS)).isIn(20 * MS, 21 * MS);
+            assertThat(simulation.times.get(i) - i * (5 * MS)).isIn(20 * MS, 21 * MS);
         }
-        assertThat(run.path.counts().maxLateNs()).isZero();
+        assertThat(simulation.path.counts().maxDelayErrorNs()).isZero();
     }
 
     @Test
-    void shouldLeaveAtTheRateAndLoseWhatTheQueueCannotHold() {
-        final Run run = new Run("rate=8mbit:queue=10000");
+    void shouldLimitRateAndTailDrop() {
+        final Simulation simulation = new Simulation("rate=8mbit:queue=10000");
         for (int i = 0; i < 30; i++) {
-            assertThat(run.offer(0, 1_000)).isEqualTo(i < 10 ? Fate.HELD : Fate.QUEUE);
+            assertThat(simulation.offer(0, 1_000)).isEqualTo(i < 10 ? PacketDisposition.HELD : PacketDisposition.QUEUE);
         }
-        assertThat(run.offer(MS, 1_000)).as("one has left").isEqualTo(Fate.HELD);
-        assertThat(run.offer(MS, 1_000)).isEqualTo(Fate.QUEUE);
-        run.finish();
+        assertThat(simulation.offer(MS, 1_000)).as("one has left").isEqualTo(PacketDisposition.HELD);
+        assertThat(simulation.offer(MS, 1_000)).isEqualTo(PacketDisposition.QUEUE);
+        simulation.finish();
         for (int i = 0; i < 11; i++) {
-            assertThat(run.times.get(i)).isEqualTo((i + 1) * MS);
+            assertThat(simulation.times.get(i)).isEqualTo((i + 1) * MS);
         }
-        assertThat(run.path.counts().lostByQueue()).isEqualTo(21);
+        assertThat(simulation.path.counts().lostByQueue()).isEqualTo(21);
     }
 
     @Test
     void shouldNotDriftFromARateThatDividesUnevenly() {
-        final Run run = new Run("rate=7mbit:queue=256m", new PathLimits(8192, 2048, 0, 14));
+        final Simulation simulation = new Simulation("rate=7mbit:queue=256m", new PathLimits(8192, 2048, 0, 14));
         long sent = 0;
         for (int i = 0; i < 8_000; i++) {
-            run.offer(0, 1_500);
+            simulation.offer(0, 1_500);
             sent += 1_514;
         }
-        run.finish();
-        assertThat(run.times.get(7_999)).isEqualTo(sent * 8_000 / 7);
+        simulation.finish();
+        assertThat(simulation.times.get(7_999)).isEqualTo(sent * 8_000 / 7);
     }
 
     @Test
     void shouldLoseAllInABlackoutAndNothingElse() {
-        final Run run = new Run("blackout=20ms+30ms");
-        run.path.blackout(START_NS + 70 * MS, START_NS + 80 * MS);
+        final Simulation simulation = new Simulation("blackout=20ms+30ms");
+        simulation.path.blackout(START_NS + 70 * MS, START_NS + 80 * MS);
         for (int i = 0; i < 100; i++) {
-            final boolean isDark = (i >= 20 && i < 50) || (i >= 70 && i < 80);
-            assertThat(run.path.offer(START_NS + i * MS, packet, 0, 10))
-                    .as("at %d ms, over the clock's own end", i)
-                    .isEqualTo(isDark ? Fate.BLACKOUT : Fate.HELD);
+            final boolean isInBlackout = (i >= 20 && i < 50) || (i >= 70 && i < 80);
+            assertThat(simulation.path.offer(START_NS + i * MS, packet, 0, 10))
+                    .as("at %d ms, across the clock overflow", i)
+                    .isEqualTo(isInBlackout ? PacketDisposition.BLACKOUT : PacketDisposition.HELD);
         }
-        assertThat(run.path.counts().lostByBlackout()).isEqualTo(40);
-        assertThatThrownBy(() -> run.path.blackout(5, 5))
+        assertThat(simulation.path.counts().lostByBlackout()).isEqualTo(40);
+        assertThatThrownBy(() -> simulation.path.blackout(5, 5))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("must end after it begins");
     }
 
     @Test
-    void shouldDuplicateAndCorruptAsManyAsAskedFor() {
-        final Run run = new Run("duplicate=5%:corrupt=3%:seed=8", new PathLimits(16, 256, 20, 0));
+    void shouldDuplicateAndCorruptAtConfiguredRates() {
+        final Simulation simulation = new Simulation("duplicate=5%:corrupt=3%:seed=8", new PathLimits(16, 256, 20, 0));
         final int count = 20_000;
         int flipped = 0;
         for (int i = 0; i < count; i++) {
-            run.offer(i, 200);
-            run.drain(i);
+            simulation.offer(i, 200);
+            simulation.drain(i);
         }
-        run.finish();
-        for (int at = 0; at < run.contents.size(); at++) {
-            final boolean isClean =
-                    run.contents.get(at).replaceFirst("(-?\\d+, ){20}", "").matches("\\[(0, )*0\\]");
+        simulation.finish();
+        for (int at = 0; at < simulation.contents.size(); at++) {
+            final boolean isClean = simulation
+                    .contents
+                    .get(at)
+                    .replaceFirst("(-?\\d+, ){20}", "")
+                    .matches("\\[(0, )*0\\]");
             flipped += isClean ? 0 : 1;
         }
-        final PathCounts counts = run.path.counts();
+        final PathCounts counts = simulation.path.counts();
         assertThat(counts.duplicated()).isCloseTo(1_000, Percentage.withPercentage(10));
         assertThat(counts.corrupted()).isCloseTo(600, Percentage.withPercentage(12));
         assertThat((long) flipped).isBetween(counts.corrupted(), counts.corrupted() + 100);
-        assertThat(run.order).as("the first 20 bytes are protected").isSorted().hasSize((int) counts.passed());
+        assertThat(simulation.order)
+                .as("the first 20 bytes are protected")
+                .isSorted()
+                .hasSize((int) counts.passed());
     }
 
     @Test
-    void shouldTurnOverOneBit() {
-        final ImpairedPath path = Impairment.parse("corrupt=100%").path(Direction.TO_SERVER, LIMITS);
+    void shouldFlipOneBit() {
+        final ImpairedPath path = Impairment.parse("corrupt=100%").newPath(LinkDirection.TO_SERVER, LIMITS);
         final UnsafeBuffer zeros = new UnsafeBuffer(new byte[64]);
         for (int i = 0; i < 1_000; i++) {
             path.offer(i, zeros, 0, 64);
@@ -314,45 +319,45 @@ class ImpairedPathTest {
     }
 
     @Test
-    void shouldDoTheSameAgainFromTheSameSeed() {
-        final Run one = everything(5);
-        final Run two = everything(5);
+    void shouldBeDeterministicForSameSeed() {
+        final Simulation one = simulateAll(5);
+        final Simulation two = simulateAll(5);
         assertThat(two.order).isEqualTo(one.order);
         assertThat(two.times).isEqualTo(one.times);
         assertThat(two.contents).isEqualTo(one.contents);
         assertThat(two.path.counts()).isEqualTo(one.path.counts());
-        assertThat(everything(6).order).isNotEqualTo(one.order);
+        assertThat(simulateAll(6).order).isNotEqualTo(one.order);
     }
 
-    private Run everything(final long seed) {
-        final Run run = new Run(EVERYTHING + ":seed=" + seed);
+    private Simulation simulateAll(final long seed) {
+        final Simulation simulation = new Simulation(ALL_IMPAIRMENTS + ":seed=" + seed);
         for (int i = 0; i < 3_000; i++) {
-            run.offer(i * 100_000L, 200);
+            simulation.offer(i * 100_000L, 200);
         }
-        run.finish();
-        return run;
+        simulation.finish();
+        return simulation;
     }
 
     @Test
     void shouldAccountForEachPacketAtAnyTime() {
         final long seed = 99;
         final Random random = new Random(seed);
-        final ImpairedPath path =
-                Impairment.parse(EVERYTHING + ":seed=4").path(Direction.TO_CLIENT, new PathLimits(64, 1_500, 0, 0));
+        final ImpairedPath path = Impairment.parse(ALL_IMPAIRMENTS + ":seed=4")
+                .newPath(LinkDirection.TO_CLIENT, new PathLimits(64, 1_500, 0, 0));
         long nowNs = START_NS;
-        long taken = 0;
+        long released = 0;
         for (int i = 0; i < 20_000; i++) {
             nowNs += random.nextInt(200_000) + (i % 500 == 499 ? 30 * MS : 0);
             path.offer(nowNs, packet, 0, 64 + random.nextInt(1_500));
             if (random.nextBoolean()) {
-                taken += path.poll(nowNs, (b, o, l) -> random.nextInt(4) != 0);
+                released += path.poll(nowNs, (b, o, l) -> random.nextInt(4) != 0);
             }
             final PathCounts counts = path.counts();
             assertThat(isBalanced(counts))
                     .as("seed %d, step %d: %s", seed, i, counts)
                     .isTrue();
             assertThat(counts.held()).isBetween(0L, 64L);
-            assertThat(counts.passed()).isEqualTo(taken);
+            assertThat(counts.passed()).isEqualTo(released);
         }
         final PathCounts counts = path.counts();
         assertThat(counts.toMap().values())
@@ -361,14 +366,16 @@ class ImpairedPathTest {
     }
 
     @Test
-    void shouldHoldNoMoreThanItHasRoomFor() {
-        final ImpairedPath path = Impairment.parse("delay=1s").path(Direction.TO_SERVER, new PathLimits(10, 100, 0, 0));
+    void shouldCountOverflowBeyondCapacity() {
+        final ImpairedPath path =
+                Impairment.parse("delay=1s").newPath(LinkDirection.TO_SERVER, new PathLimits(10, 100, 0, 0));
         for (int i = 0; i < 15; i++) {
-            assertThat(path.offer(0, packet, 0, 100)).isEqualTo(i < 10 ? Fate.HELD : Fate.OVERFLOW);
+            assertThat(path.offer(0, packet, 0, 100))
+                    .isEqualTo(i < 10 ? PacketDisposition.HELD : PacketDisposition.OVERFLOW);
         }
         path.poll(1_000 * MS, (b, o, l) -> true);
-        assertThat(path.offer(1_000 * MS, packet, 0, 101)).as("too long").isEqualTo(Fate.OVERFLOW);
-        assertThat(path.offer(1_000 * MS, packet, 0, 100)).isEqualTo(Fate.HELD);
+        assertThat(path.offer(1_000 * MS, packet, 0, 101)).as("too long").isEqualTo(PacketDisposition.OVERFLOW);
+        assertThat(path.offer(1_000 * MS, packet, 0, 100)).isEqualTo(PacketDisposition.HELD);
         assertThat(path.counts().lostByOverflow()).isEqualTo(6);
         assertThatThrownBy(() -> new PathLimits(0, 100, 0, 0))
                 .isInstanceOf(TransportException.class)
@@ -377,7 +384,7 @@ class ImpairedPathTest {
 
     @Test
     void shouldKeepAPacketThatTheSinkRefuses() {
-        final ImpairedPath path = Impairment.parse("duplicate=100%").path(Direction.TO_SERVER, LIMITS);
+        final ImpairedPath path = Impairment.parse("duplicate=100%").newPath(LinkDirection.TO_SERVER, LIMITS);
         path.offer(0, packet, 0, 10);
         assertThat(path.poll(0, (b, o, l) -> false)).isZero();
         assertThat(path.counts().held()).isEqualTo(1);
@@ -395,18 +402,18 @@ class ImpairedPathTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none", EVERYTHING, "loss=1%:burst=4ms", "loss=1%:delay=2ms"})
+    @ValueSource(strings = {"none", ALL_IMPAIRMENTS, "loss=1%:burst=4ms", "loss=1%:delay=2ms"})
     void shouldAllocateNothingForAPacket(final String text) {
         Assumptions.assumeTrue(
                 ManagementFactory.getThreadMXBean() instanceof ThreadMXBean,
                 "this JVM does not count allocation by thread");
         final ThreadMXBean bean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        final ImpairedPath path = Impairment.parse(text).path(Direction.TO_SERVER, LIMITS);
+        final ImpairedPath path = Impairment.parse(text).newPath(LinkDirection.TO_SERVER, LIMITS);
         final PacketSink sink = (buffer, offset, length) -> true;
         final long id = Thread.currentThread().getId();
         final int count = 20_000;
         long nowNs = 0;
-        double least = Double.MAX_VALUE;
+        double minBytesPerPacket = Double.MAX_VALUE;
         for (int round = 0; round < 10; round++) {
             final long before = bean.getThreadAllocatedBytes(id);
             for (int i = 0; i < count; i++) {
@@ -414,21 +421,22 @@ class ImpairedPathTest {
                 path.offer(nowNs, packet, 0, 200);
                 path.poll(nowNs, sink);
             }
-            least = Math.min(least, (bean.getThreadAllocatedBytes(id) - before) / (double) count);
+            minBytesPerPacket =
+                    Math.min(minBytesPerPacket, (bean.getThreadAllocatedBytes(id) - before) / (double) count);
         }
         assertThat(path.counts().passed()).isPositive();
-        assertThat(least).as("bytes a packet").isLessThan(0.1);
+        assertThat(minBytesPerPacket).as("bytes a packet").isLessThan(0.1);
     }
 
     private static double meanIntendedDelayNs(final PathCounts counts) {
         return counts.intendedDelayNs() / (double) counts.delivered();
     }
 
-    private static double meanRealisedDelayNs(final PathCounts counts) {
-        return (counts.intendedDelayNs() + counts.lateNs()) / (double) counts.delivered();
+    private static double meanActualDelayNs(final PathCounts counts) {
+        return (counts.intendedDelayNs() + counts.delayErrorNs()) / (double) counts.delivered();
     }
 
-    /** Whether each packet seen is accounted for. */
+    /** Returns whether every offered packet is accounted for. */
     private static boolean isBalanced(final PathCounts counts) {
         return counts.seen() == counts.delivered() + counts.lost() + counts.held();
     }

@@ -3,6 +3,7 @@ package io.fizeau.transports.link.impair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ImpairmentTest {
     private static final String ALL =
             "loss=1%:burst=4:drops=3;17;90:blackout=2s+300ms;5s+1s:delay=5ms:jitter=1ms:reorder=1%"
-                    + ":places=2:hold=20ms:duplicate=0.1%:corrupt=0.01%:rate=50mbit:queue=64k:seed=42";
+                    + ":distance=2:hold=20ms:duplicate=0.1%:corrupt=0.01%:rate=50mbit:queue=64k:seed=42";
 
     @Test
     void shouldKeepTheCanonicalText() {
@@ -32,9 +33,9 @@ class ImpairmentTest {
         "loss=1%:burst=4ms, loss=1%:burst=4ms",
         "up.delay=1ms:down.delay=1ms, delay=1ms",
         "up.loss=1%:down.loss=2%:burst=4, up.loss=1%:down.loss=2%:burst=4",
-        "reorder=1%, reorder=1%:places=1:hold=10ms",
+        "reorder=1%, reorder=1%:distance=1:hold=10ms",
         "rate=1000kbit, rate=1mbit:queue=64k",
-        "loss=0%:burst=4:reorder=0%:places=3, none",
+        "loss=0%:burst=4:reorder=0%:distance=3, none",
         "delay=1ms:pairs=0-1/3000us;0-2/5ms, delay=1ms:pairs=0-1/3ms;0-2/5ms",
         "pairs=0-1/1ms, pairs=0-1/1ms",
         "none, none",
@@ -47,7 +48,7 @@ class ImpairmentTest {
     }
 
     @Test
-    void shouldReadWhatItWroteWhateverItIs() {
+    void shouldRoundTripRandomImpairments() {
         final long seed = 7;
         final Random random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
@@ -60,44 +61,46 @@ class ImpairmentTest {
     }
 
     private static String randomText(final Random random) {
-        final List<String> words = new ArrayList<>();
+        final List<String> parameters = new ArrayList<>();
         for (final String prefix : random.nextBoolean() ? List.of("") : List.of("up.", "down.")) {
             switch (random.nextInt(5)) {
-                case 0 -> words.add(prefix + "loss=" + random.nextInt(100) + "." + random.nextInt(10_000) + "%");
+                case 0 -> parameters.add(prefix + "loss=" + random.nextInt(100) + "." + random.nextInt(10_000) + "%");
                 case 1 ->
-                    words.add(prefix + "gilbert=" + (random.nextDouble() + 0.001) / 2 + "/"
+                    parameters.add(prefix + "gilbert=" + (random.nextDouble() + 0.001) / 2 + "/"
                             + (1 - random.nextDouble() / 2));
-                case 2 -> words.add(prefix + "loss=1%:" + prefix + "burst=" + (1 + random.nextInt(100) / 8.0));
-                case 3 -> words.add(prefix + "loss=2%:" + prefix + "burst=" + (10 + random.nextInt(1_000_000)) + "us");
-                default -> words.add(prefix + "drops=" + random.nextInt(100) + ";" + (100 + random.nextInt(100)));
+                case 2 -> parameters.add(prefix + "loss=1%:" + prefix + "burst=" + (1 + random.nextInt(100) / 8.0));
+                case 3 ->
+                    parameters.add(prefix + "loss=2%:" + prefix + "burst=" + (10 + random.nextInt(1_000_000)) + "us");
+                default -> parameters.add(prefix + "drops=" + random.nextInt(100) + ";" + (100 + random.nextInt(100)));
             }
             if (random.nextBoolean()) {
-                words.add(prefix + "delay=" + random.nextInt(1_000_000) + "us");
+                parameters.add(prefix + "delay=" + random.nextInt(1_000_000) + "us");
             }
             if (random.nextBoolean()) {
-                words.add(prefix + "rate=" + (1 + random.nextInt(1_000_000)) + "kbit");
+                parameters.add(prefix + "rate=" + (1 + random.nextInt(1_000_000)) + "kbit");
             }
             if (random.nextBoolean()) {
-                words.add(prefix + "reorder=" + random.nextInt(50) + "%:" + prefix + "places="
+                parameters.add(prefix + "reorder=" + random.nextInt(50) + "%:" + prefix + "distance="
                         + (1 + random.nextInt(64)));
             }
             if (random.nextBoolean()) {
-                words.add(prefix + "blackout=" + random.nextInt(1_000) + "ms+" + (1 + random.nextInt(1_000)) + "ms");
+                parameters.add(
+                        prefix + "blackout=" + random.nextInt(1_000) + "ms+" + (1 + random.nextInt(1_000)) + "ms");
             }
         }
         if (random.nextBoolean()) {
-            words.add("seed=" + random.nextLong());
+            parameters.add("seed=" + random.nextLong());
         }
-        return String.join(":", words);
+        return String.join(":", parameters);
     }
 
     @Test
-    void shouldHoldForOneWayOnlyWhereAskedFor() {
+    void shouldApplyPrefixedParameterToOneDirection() {
         final Impairment impairment = Impairment.parse("up.loss=1%:down.delay=3ms");
-        assertThat(impairment.direction(Direction.TO_SERVER).loss()).isEqualTo(new Loss.Independent(10_000));
-        assertThat(impairment.direction(Direction.TO_SERVER).delayNs()).isZero();
-        assertThat(impairment.direction(Direction.TO_CLIENT).loss()).isEqualTo(new Loss.None());
-        assertThat(impairment.direction(Direction.TO_CLIENT).delayNs()).isEqualTo(3_000_000);
+        assertThat(impairment.direction(LinkDirection.TO_SERVER).loss()).isEqualTo(new LossModel.BernoulliLoss(10_000));
+        assertThat(impairment.direction(LinkDirection.TO_SERVER).delayNs()).isZero();
+        assertThat(impairment.direction(LinkDirection.TO_CLIENT).loss()).isEqualTo(new LossModel.NoLoss());
+        assertThat(impairment.direction(LinkDirection.TO_CLIENT).delayNs()).isEqualTo(3_000_000);
     }
 
     @Test
@@ -116,59 +119,58 @@ class ImpairmentTest {
             value = {
                 "loss=101%|loss=101% must be from 0% to 100%",
                 "up.loss=-1%|up.loss=-1% must be from 0% to 100%",
-                "loss=0.00001%|loss=0.00001% is no percentage in steps of 0.0001%",
-                "loss=1|loss=1 is no percentage",
+                "loss=0.00001%|loss=0.00001% is not a percentage in steps of 0.0001%",
+                "loss=1|loss=1 is not a percentage",
                 "delay=-5ms|delay=-5ms must be from 0s to 10s",
                 "delay=11s|delay=11s must be from 0s to 10s",
-                "delay=5|delay=5 is no time",
+                "delay=5|delay=5 is not a duration",
                 "delay=1ms:jitter=2ms|jitter=2ms must be at most the delay, which is 1ms",
-                "latency=5ms|latency=5ms is an unknown word",
-                "sideways.loss=1%|sideways.loss=1% is an unknown word",
-                "up.seed=4|up.seed=4 is an unknown word",
-                "loss|has 'loss', which is no word with a value",
-                "''|has '', which is no word with a value",
-                "loss=1%:loss=2%|loss=2% stands beside loss=1%: give loss once for each way",
-                "loss=1%:up.loss=2%|up.loss=2% stands beside loss=1%",
-                "seed=1:seed=2|seed=2 stands beside seed=1",
-                "seed=x|seed=x must be a whole number",
+                "latency=5ms|latency=5ms is an unknown parameter",
+                "sideways.loss=1%|sideways.loss=1% is an unknown parameter",
+                "up.seed=4|up.seed=4 is an unknown parameter",
+                "loss|has 'loss', which is not a name=value pair",
+                "''|has '', which is not a name=value pair",
+                "loss=1%:loss=2%|loss=2% conflicts with loss=1%: specify loss once per direction",
+                "loss=1%:up.loss=2%|up.loss=2% conflicts with loss=1%",
+                "seed=1:seed=2|seed=2 conflicts with seed=1",
+                "seed=x|seed=x must be an integer",
                 "loss=1%,delay=5ms|has a comma",
-                "none:loss=1%|has none beside other words",
-                "burst=4|burst=4 needs loss beside it",
-                "up.loss=1%:burst=4|burst=4 needs loss beside it for the same way",
-                "loss=90%:burst=4|burst=4 cannot make a loss of 90%: with one good packet between bursts it is at most 80%",
+                "none:loss=1%|combines none with other parameters",
+                "burst=4|burst=4 requires loss",
+                "up.loss=1%:burst=4|burst=4 requires loss in the same direction",
+                "loss=90%:burst=4|burst=4 cannot produce a loss of 90%: with one good packet between bursts it is at most 80%",
                 "loss=1%:burst=0.5|burst=0.5 must be from 1 to 1000000",
                 "loss=100%:burst=4ms|burst=4ms needs a loss under 100%",
                 "gilbert=0.1|gilbert=0.1 must be two probabilities",
                 "gilbert=0.1/2|gilbert=2 must be from 0.000000001 to 1",
-                "gilbert=0.1/0.5:loss=1%|gilbert=0.1/0.5 stands beside loss=1%: give one of them",
+                "gilbert=0.1/0.5:loss=1%|gilbert=0.1/0.5 conflicts with loss=1%: specify only one",
                 "drops=3;3|drops=3;3 has packet 3 twice",
                 "drops=-1|drops=-1 must be from 0 to 1000000000000",
-                "blackout=2s|blackout=2s must be a begin and a length, as 2s+300ms",
+                "blackout=2s|blackout=2s must be a start and a duration, such as 2s+300ms",
                 "blackout=2s+0ms|blackout=0ms must be from 1ns",
                 "blackout=1s+2s;2s+1s|has windows that overlap",
                 "reorder=60%|reorder=60% must be from 0% to 50%",
-                "reorder=1%:places=0|places=0 must be from 1 to 64",
-                "places=2|places=2 needs reorder beside it",
-                "queue=64k|queue=64k needs rate beside it",
-                "rate=50|rate=50 is no rate",
+                "reorder=1%:distance=0|distance=0 must be from 1 to 64",
+                "distance=2|distance=2 requires reorder",
+                "queue=64k|queue=64k requires rate",
+                "rate=50|rate=50 is not a rate",
                 "rate=0bit|rate=0bit must be from 1kbit to 100gbit",
                 "rate=1mbit:queue=1k|queue=1k must be from 2k to 256m"
             })
-    void shouldSayInALineWhatIsWrong(final String text, final String message) {
+    void shouldReportInvalidTextInOneLine(final String text, final String message) {
         assertThatThrownBy(() -> Impairment.parse(text))
                 .isInstanceOfSatisfying(
-                        TransportException.class,
-                        e -> assertThat(e.nextStep()).isEqualTo(TransportException.NextStep.STOP))
+                        TransportException.class, e -> assertThat(e.nextStep()).isEqualTo(NextStep.STOP))
                 .hasMessageContaining(message)
-                .hasMessageContaining("the words are loss, burst, gilbert, drops")
+                .hasMessageContaining("the parameters are loss, burst, gilbert, drops")
                 .hasMessageNotContaining("\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"loss=1%:burst=1ms"})
-    void shouldNotForetellLossThatDependsOnTime(final String text) {
-        assertThatThrownBy(() -> Impairment.parse(text).lostOfFirst(Direction.TO_SERVER, 10))
+    void shouldNotPrecomputeTimeBasedLoss(final String text) {
+        assertThatThrownBy(() -> Impairment.parse(text).lostIndices(LinkDirection.TO_SERVER, 10))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("depends on when they come");
+                .hasMessageContaining("depends on arrival times");
     }
 }

@@ -2,8 +2,8 @@ package io.fizeau.transports.link.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.link.impair.Direction;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +31,7 @@ class NftRulesTest {
     @Test
     void shouldLoadALongScheduleInParts() {
         final Impairment impairment = Impairment.parse("up.loss=1%:seed=42");
-        final int[] lost = impairment.lostOfFirst(Direction.TO_SERVER, 1_000_000);
+        final int[] lost = impairment.lostIndices(LinkDirection.TO_SERVER, 1_000_000);
         final List<String> scripts = NftRules.scripts(impairment);
         assertThat(scripts).hasSize(1 + (lost.length + 999) / 1000);
         final Matcher matcher =
@@ -52,14 +52,15 @@ class NftRulesTest {
     }
 
     @Test
-    void shouldLookNothingUpWhereNothingIsLost() {
+    void shouldOmitLookupWithoutLoss() {
         assertThat(NftRules.scripts(Impairment.NONE)).singleElement().asString().doesNotContain("numgen");
     }
 
     @ParameterizedTest
     @CsvSource({"none, 1000000", "loss=0.1%, 1000000", "loss=5%, 400000", "loss=20%, 100000", "loss=100%, 20000"})
-    void shouldKeepTheRulesFewWhateverTheLoss(final String impairment, final int packets) {
-        assertThat(NftRules.period(Impairment.parse(impairment).toServer())).isEqualTo(packets);
+    void shouldBoundScheduleSizeForAnyLossRate(final String impairment, final int packets) {
+        assertThat(NftRules.periodPackets(Impairment.parse(impairment).toServer()))
+                .isEqualTo(packets);
     }
 
     @Test
@@ -68,8 +69,8 @@ class NftRulesTest {
                 "{\"nftables\": [{\"counter\": {\"family\": \"ip\", \"name\": \"lost_to_server\", \"table\": \"fizeau\","
                         + " \"handle\": 4, \"packets\": 212, \"bytes\": 58}}, {\"counter\": {\"family\": \"ip\", \"name\":"
                         + " \"lost_to_client\", \"table\": \"fizeau\", \"handle\": 5, \"packets\": 7, \"bytes\": 1}}]}";
-        assertThat(NftRules.counter(json, "lost", Direction.TO_SERVER)).isEqualTo(212);
-        assertThat(NftRules.counter(json, "lost", Direction.TO_CLIENT)).isEqualTo(7);
+        assertThat(NftRules.counter(json, "lost", LinkDirection.TO_SERVER)).isEqualTo(212);
+        assertThat(NftRules.counter(json, "lost", LinkDirection.TO_CLIENT)).isEqualTo(7);
     }
 
     @ParameterizedTest
@@ -82,14 +83,14 @@ class NftRulesTest {
                 "reorder=1%",
                 "blackout=1s+100ms"
             })
-    void shouldRefuseWhatOnlyARelayCanDo(final String impairment) {
+    void shouldRejectImpairmentsThatNeedRelay(final String impairment) {
         assertThat(NftKind.refusal(Impairment.parse(impairment)).orElse(""))
                 .contains("link=nft")
                 .contains("link=tun");
     }
 
     @Test
-    void shouldRefuseBurstsInTime() {
+    void shouldRejectTimeBasedBursts() {
         assertThat(NftKind.refusal(Impairment.parse("loss=1%:burst=4ms"))).isPresent();
         assertThat(NftKind.refusal(Impairment.parse("loss=1%:burst=4:rate=50mbit")))
                 .isEmpty();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TcpRoutesTest {
     @Test
-    void shouldReadBackWhatTheKernelHolds() {
+    void shouldParseRouteMetrics() {
         final String json =
                 "[{\"type\":\"local\",\"dst\":\"127.88.1.1\",\"dev\":\"lo\",\"scope\":\"host\",\"flags\":[],"
                         + "\"metrics\":[{\"rto_min\":10,\"quickack\":1,\"congestion\":\"cubic\"}]}]";
@@ -15,7 +15,7 @@ class TcpRoutesTest {
     }
 
     @Test
-    void shouldReadARouteWithoutMetricsAsTheSystems() {
+    void shouldParseRouteWithoutMetricsAsSystemDefault() {
         assertThat(TcpRoutes.parse("[{\"dst\":\"10.88.1.2\",\"dev\":\"fizeau0\",\"flags\":[]}]"))
                 .isEqualTo(TcpRoute.SYSTEM);
     }

@@ -2,9 +2,7 @@ package io.fizeau.transports.link.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.link.impair.Direction;
-import io.fizeau.transports.link.namespace.NftRules.TrafficClasses;
-import io.fizeau.transports.link.namespace.NftRules.TrafficClasses.TokenBucket;
+import io.fizeau.transports.link.impair.LinkDirection;
 import org.junit.jupiter.api.Test;
 
 class TrafficClassesTest {
@@ -15,14 +13,14 @@ class TrafficClassesTest {
                     + "\"packets\":4,\"drops\":0}]";
 
     @Test
-    void shouldTellTheDirectionsApartByTheirAddresses() {
-        assertThat(TrafficClasses.commands(Direction.TO_SERVER, TokenBucket.words(50_000_000, 65_536)))
+    void shouldClassifyDirectionsByAddress() {
+        assertThat(TrafficClasses.commands(LinkDirection.TO_SERVER, TbfQdisc.qdiscArguments(50_000_000, 65_536)))
                 .containsExactly(
                         "tc class add dev lo parent 1: classid 1:10 htb rate 100gbit",
                         "tc qdisc add dev lo parent 1:10 handle 10: tbf rate 50000000bit burst 6250b limit 65536b",
                         "tc filter add dev lo parent 1: protocol ip u32 match ip src 127.88.0.1/32"
                                 + " match ip dst 127.88.1.1/32 flowid 1:10");
-        assertThat(TrafficClasses.commands(Direction.TO_CLIENT, TokenBucket.words(1_000_000, 1)))
+        assertThat(TrafficClasses.commands(LinkDirection.TO_CLIENT, TbfQdisc.qdiscArguments(1_000_000, 1)))
                 .contains(
                         "tc qdisc add dev lo parent 1:20 handle 20: tbf rate 1000000bit burst 6056b limit 6056b",
                         "tc filter add dev lo parent 1: protocol ip u32 match ip src 127.88.1.1/32"
@@ -31,8 +29,8 @@ class TrafficClassesTest {
 
     @Test
     void shouldReadTheDropsOfADirection() {
-        assertThat(TrafficClasses.drops(JSON, Direction.TO_SERVER)).isEqualTo(31);
-        assertThat(TrafficClasses.drops(JSON, Direction.TO_CLIENT)).isZero();
-        assertThat(TrafficClasses.drops("[]", Direction.TO_CLIENT)).isZero();
+        assertThat(TrafficClasses.drops(JSON, LinkDirection.TO_SERVER)).isEqualTo(31);
+        assertThat(TrafficClasses.drops(JSON, LinkDirection.TO_CLIENT)).isZero();
+        assertThat(TrafficClasses.drops("[]", LinkDirection.TO_CLIENT)).isZero();
     }
 }

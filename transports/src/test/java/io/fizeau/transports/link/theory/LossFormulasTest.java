@@ -25,7 +25,7 @@ class LossFormulasTest {
     }
 
     @Test
-    void shouldBeTheLossItselfWithoutRepairAndTheRarestCaseWithAlmostOnlyRepair() {
+    void shouldComputeResidualLossInEdgeCases() {
         assertThat(LossFormulas.fecResidual(20, 0, 0.3)).isCloseTo(0.3, within(1e-12));
         assertThat(LossFormulas.fecResidual(5, 4, 0.3)).isCloseTo(Math.pow(0.3, 5), within(1e-12));
         assertThat(LossFormulas.fecResidual(5_000, 0, 0.5)).as("no underflow").isCloseTo(0.5, within(1e-9));

@@ -8,13 +8,13 @@ class RecoveryLatencyTest {
     private static final double MS = 1e6;
 
     @Test
-    void shouldTakeARoundTripAndAHalfAndTheDetection() {
+    void shouldTakeOneAndAHalfRttPlusDetectionDelay() {
         assertThat(RecoveryLatency.nakNs(20 * MS, MS, 0.5 * MS)).isEqualTo(31.5 * MS);
         assertThat(RecoveryLatency.packetThresholdNs(20 * MS, MS)).isEqualTo(33 * MS);
     }
 
     @Test
-    void shouldResendOnTheThresholdThatComesFirst() {
+    void shouldRetransmitAtEarlierThreshold() {
         assertThat(RecoveryLatency.timeThresholdNs(20 * MS, MS, MS)).isEqualTo(32.5 * MS);
         assertThat(RecoveryLatency.sackNs(20 * MS, MS, MS)).as("the time").isEqualTo(32.5 * MS);
         assertThat(RecoveryLatency.sackNs(20 * MS, 0.1 * MS, MS))
@@ -29,7 +29,7 @@ class RecoveryLatencyTest {
     }
 
     @Test
-    void shouldWaitForTheTimerAtTheTail() {
+    void shouldRecoverTailLossByTimer() {
         final double pto = RecoveryLatency.probeTimeoutNs(20 * MS, 2 * MS, MS, 25 * MS);
         assertThat(pto).isEqualTo(53 * MS);
         assertThat(RecoveryLatency.tailNs(20 * MS, pto)).isEqualTo(63 * MS);
@@ -44,7 +44,7 @@ class RecoveryLatencyTest {
     }
 
     @Test
-    void shouldNeedNoRoundTripForARepair() {
+    void shouldNeedNoRoundTripForFecRecovery() {
         assertThat(RecoveryLatency.fecNs(20 * MS, MS, 6)).isEqualTo(16 * MS);
     }
 }

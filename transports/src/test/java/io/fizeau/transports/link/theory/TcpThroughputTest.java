@@ -24,7 +24,7 @@ class TcpThroughputTest {
         assertThat(slope).isCloseTo(-0.5, within(1e-12));
     }
 
-    /** Worked out apart from this code, by the formula as it is printed. */
+    /** The expected values were computed independently from the published formula. */
     @ParameterizedTest
     @CsvSource({
         "100, 1000, 2, 1e9, 0.01, 69.52446319632857",
@@ -52,7 +52,7 @@ class TcpThroughputTest {
         assertThat(TcpThroughput.pftkApproximation(100 * MS, 200 * MS, 1, p))
                 .isCloseTo(TcpThroughput.mathis(100 * MS, p), Percentage.withPercentage(0.1));
         assertThat(TcpThroughput.pftk(100 * MS, 200 * MS, 2, UNLIMITED, p))
-                .as("delayed acknowledgements cost the root of two")
+                .as("delayed ACKs cost a factor of sqrt(2)")
                 .isCloseTo(TcpThroughput.mathis(100 * MS, p) / Math.sqrt(2), Percentage.withPercentage(0.1));
     }
 
@@ -67,7 +67,7 @@ class TcpThroughputTest {
         assertThat(TcpThroughput.pftk(20 * MS, 200 * MS, 1, 64, 0)).isEqualTo(3_200);
         assertThat(TcpThroughput.pftk(20 * MS, 200 * MS, 1, 64, 1e-9)).isCloseTo(3_200, within(1.0));
         assertThat(TcpThroughput.pftk(20 * MS, 200 * MS, 1, UNLIMITED, 0.2))
-                .as("time-outs rule")
+                .as("timeouts dominate")
                 .isLessThan(TcpThroughput.mathis(20 * MS, 0.2) / 3);
     }
 
@@ -103,12 +103,12 @@ class TcpThroughputTest {
     }
 
     @Test
-    void shouldBeAsRenoWhereCubicWouldBeSlower() {
+    void shouldMatchRenoInRenoFriendlyRegion() {
         assertThat(TcpThroughput.cubic(2 * MS, 0.01)).isEqualTo(TcpThroughput.mathis(2 * MS, 0.01), within(1e-6));
     }
 
     @Test
-    void shouldRefuseWhatCannotBe() {
+    void shouldRejectOutOfRangeArguments() {
         assertThatThrownBy(() -> TcpThroughput.mathis(0, 0.1)).isInstanceOf(TransportException.class);
         assertThatThrownBy(() -> TcpThroughput.pftk(1, 1, 0.5, 8, 0.1))
                 .isInstanceOf(TransportException.class)

@@ -8,7 +8,7 @@ import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.keys.TestKeys;
 import io.fizeau.transports.nio.ConnectionChannel;
-import io.fizeau.transports.socket.PeerRefusedException;
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,15 +23,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A channel that one thread drives, and at its other end a socket of the JDK's TLS. */
+/** Tests a single-threaded channel against the JDK's SSLSocket. */
 @Timeout(60)
 class TlsChannelIT {
     private static final TlsContexts CONTEXTS = TlsContexts.of(Settings.of(
-            "channel", TlsContexts.options(), Map.of("keys", TestKeys.folder().toString())));
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+            "channel",
+            TlsContexts.options(),
+            Map.of("keys", TestKeys.directory().toString())));
+    private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
 
     private final ByteBuffer bytes = ByteBuffer.allocate(64 << 10);
-    private SocketChannel below;
+    private SocketChannel clientSocket;
     private SocketChannel socket;
     private SSLSocket peer;
     private ConnectionChannel channel;
@@ -40,18 +42,18 @@ class TlsChannelIT {
     void connect() throws Exception {
         try (ServerSocketChannel listener = ServerSocketChannel.open()) {
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            below = SocketChannel.open();
-            below.setOption(StandardSocketOptions.SO_RCVBUF, 16 << 10);
-            below.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            below.connect(listener.getLocalAddress());
+            clientSocket = SocketChannel.open();
+            clientSocket.setOption(StandardSocketOptions.SO_RCVBUF, 16 << 10);
+            clientSocket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            clientSocket.connect(listener.getLocalAddress());
             socket = listener.accept();
             socket.setOption(StandardSocketOptions.SO_SNDBUF, 16 << 10);
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
         }
         socket.configureBlocking(false);
-        channel = new TlsChannels(CONTEXTS, true).channel(socket, HostPort.loopback(), true);
-        peer = CONTEXTS.over(below.socket(), false);
-        final Thread client = new Thread(this::shakeHands);
+        channel = new TlsChannelFactory(CONTEXTS, true).channel(socket, HostPort.loopback(), true);
+        peer = CONTEXTS.newSocket(clientSocket.socket(), false);
+        final Thread client = new Thread(this::startClientHandshake);
         client.start();
         while (!channel.handshake()) {
             Thread.onSpinWait();
@@ -59,7 +61,7 @@ class TlsChannelIT {
         client.join();
     }
 
-    private void shakeHands() {
+    private void startClientHandshake() {
         try {
             peer.startHandshake();
         } catch (final IOException e) {
@@ -70,16 +72,16 @@ class TlsChannelIT {
     @AfterEach
     void close() throws IOException {
         socket.close();
-        below.close();
+        clientSocket.close();
     }
 
     @Test
-    void shouldAnswerARequestForNewKeysAndGoOn() throws IOException {
+    void shouldRespondToKeyUpdateAndContinue() throws IOException {
         for (int i = 0; i < 200; i++) {
-            askForNewKeys();
+            requestKeyUpdate();
             peer.getOutputStream().write(i);
             assertThat(readByte()).isEqualTo((byte) i);
-            channel.write(NOTHING);
+            channel.write(EMPTY_BUFFER);
             assertThat(channel.wantsWrite()).isFalse();
             assertThat(channel.write(ByteBuffer.wrap(new byte[] {(byte) i}))).isEqualTo(1);
             assertThat(peer.getInputStream().read()).isEqualTo(i);
@@ -87,36 +89,36 @@ class TlsChannelIT {
     }
 
     @Test
-    void shouldRefuseWhoAsksForNewKeysAndTakesNoAnswer() throws IOException {
-        for (int refused = 0; refused < 1000; refused++) {
+    void shouldRejectPeerThatRequestsKeyUpdatesWithoutReading() throws IOException {
+        for (int failedWrites = 0; failedWrites < 1000; failedWrites++) {
             if (channel.write(bytes.clear()) > 0) {
-                refused = 0;
+                failedWrites = 0;
             }
         }
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 1000; i++) {
-                        askForNewKeys();
+                        requestKeyUpdate();
                         peer.getOutputStream().write(i);
                         assertThat(readByte()).isEqualTo((byte) i);
-                        channel.write(NOTHING);
+                        channel.write(EMPTY_BUFFER);
                     }
                 })
-                .isInstanceOf(PeerRefusedException.class)
-                .hasMessageContaining("requests for new keys");
+                .isInstanceOf(PeerRejectedException.class)
+                .hasMessageContaining("KeyUpdate requests");
     }
 
     @Test
-    void shouldRefuseWhoSaysNothingButAsksForNewKeys() throws IOException {
+    void shouldRejectPeerThatSendsOnlyKeyUpdates() throws IOException {
         for (int i = 0; i < 200; i++) {
-            askForNewKeys();
+            requestKeyUpdate();
         }
         assertThatThrownBy(this::readByte)
-                .isInstanceOf(PeerRefusedException.class)
-                .hasMessageContaining("requests for new keys");
+                .isInstanceOf(PeerRejectedException.class)
+                .hasMessageContaining("KeyUpdate requests");
     }
 
     @Test
-    void shouldHoldNoBufferForWhoHasNotFinishedTheHandshake() throws IOException {
+    void shouldHoldNoBufferBeforeHandshakeCompletes() throws IOException {
         final long before = MemoryBudget.ofProcess(false).usedBytes();
         try (ServerSocketChannel listener = ServerSocketChannel.open()) {
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -124,7 +126,7 @@ class TlsChannelIT {
                     SocketChannel accepted = listener.accept()) {
                 accepted.configureBlocking(false);
                 final TlsChannel waiting =
-                        new TlsChannel(accepted, CONTEXTS.engine(true), buffer(), buffer(), buffer(), false);
+                        new TlsChannel(accepted, CONTEXTS.newEngine(true), buffer(), buffer(), buffer(), false);
                 assertThat(waiting.handshake()).isFalse();
                 silent.write(ByteBuffer.wrap(new byte[] {22, 3, 1}));
                 assertThat(waiting.handshake()).isFalse();
@@ -137,8 +139,8 @@ class TlsChannelIT {
         return ByteBuffer.allocate(68 << 10);
     }
 
-    /** That is what the JDK makes of a second handshake. */
-    private void askForNewKeys() throws IOException {
+    /** In TLS 1.3 the JDK turns a second handshake into a KeyUpdate. */
+    private void requestKeyUpdate() throws IOException {
         peer.startHandshake();
     }
 

@@ -21,49 +21,49 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two engines in one thread, and what they think of each other. */
+/** Tests handshakes between two engines on one thread. */
 @Timeout(60)
 class TlsContextsIT {
     private static final int BUFFER_BYTES = 64 << 10;
 
     @ParameterizedTest
     @ValueSource(strings = {"jdk", "conscrypt"})
-    void shouldSpeakTheNewestTlsAndNothingOlder(final String provider) throws SSLException {
-        final TlsContexts contexts = contexts(TestKeys.folder(), Map.of("provider", provider));
-        final SSLEngine client = contexts.engine(false);
-        final SSLEngine server = contexts.engine(true);
-        shakeHands(client, server);
+    void shouldSupportOnlyTls13(final String provider) throws SSLException {
+        final TlsContexts contexts = contexts(TestKeys.directory(), Map.of("provider", provider));
+        final SSLEngine client = contexts.newEngine(false);
+        final SSLEngine server = contexts.newEngine(true);
+        handshake(client, server);
         assertThat(client.getSession().getProtocol()).isEqualTo("TLSv1.3");
         assertThat(server.getSession().getCipherSuite()).isEqualTo("TLS_AES_128_GCM_SHA256");
 
-        final SSLEngine old = contexts.engine(false);
-        old.setEnabledProtocols(new String[] {"TLSv1.2"});
-        old.setEnabledCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"});
-        assertThatThrownBy(() -> shakeHands(old, contexts.engine(true)))
+        final SSLEngine tls12Client = contexts.newEngine(false);
+        tls12Client.setEnabledProtocols(new String[] {"TLSv1.2"});
+        tls12Client.setEnabledCipherSuites(new String[] {"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"});
+        assertThatThrownBy(() -> handshake(tls12Client, contexts.newEngine(true)))
                 .isInstanceOf(SSLException.class)
                 .satisfies(e -> assertThat(TlsErrors.reason(e)).startsWith("it does not speak TLS 1.3"));
     }
 
     @Test
-    void shouldUnderstandTheOtherProvider() throws SSLException {
-        final TlsContexts jdk = contexts(TestKeys.folder(), Map.of("clientAuth", "true"));
+    void shouldInteroperateAcrossProviders() throws SSLException {
+        final TlsContexts jdk = contexts(TestKeys.directory(), Map.of("clientAuth", "true"));
         final TlsContexts conscrypt =
-                contexts(TestKeys.folder(), Map.of("provider", "conscrypt", "clientAuth", "true"));
-        final SSLEngine ofJdk = jdk.engine(true);
-        shakeHands(conscrypt.engine(false), ofJdk);
-        final SSLEngine ofConscrypt = conscrypt.engine(true);
-        shakeHands(jdk.engine(false), ofConscrypt);
-        assertThat(ofJdk.getSession().getCipherSuite())
-                .isEqualTo(ofConscrypt.getSession().getCipherSuite())
+                contexts(TestKeys.directory(), Map.of("provider", "conscrypt", "clientAuth", "true"));
+        final SSLEngine jdkServer = jdk.newEngine(true);
+        handshake(conscrypt.newEngine(false), jdkServer);
+        final SSLEngine conscryptServer = conscrypt.newEngine(true);
+        handshake(jdk.newEngine(false), conscryptServer);
+        assertThat(jdkServer.getSession().getCipherSuite())
+                .isEqualTo(conscryptServer.getSession().getCipherSuite())
                 .isEqualTo("TLS_AES_128_GCM_SHA256");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"jdk", "conscrypt"})
-    void shouldShakeHandsInFullEachTime(final String provider) throws SSLException {
-        final TlsContexts contexts = contexts(TestKeys.folder(), Map.of("provider", provider));
-        final int first = shakeHands(contexts.engine(false), contexts.engine(true));
-        final int second = shakeHands(contexts.engine(false), contexts.engine(true));
+    void shouldPerformFullHandshakeEachTime(final String provider) throws SSLException {
+        final TlsContexts contexts = contexts(TestKeys.directory(), Map.of("provider", provider));
+        final int first = handshake(contexts.newEngine(false), contexts.newEngine(true));
+        final int second = handshake(contexts.newEngine(false), contexts.newEngine(true));
         assertThat(second)
                 .as("bytes from the server, most of them its certificate")
                 .isGreaterThan(first - 50);
@@ -71,18 +71,18 @@ class TlsContextsIT {
 
     @ParameterizedTest
     @CsvSource({"jdk,jdk", "jdk,conscrypt", "conscrypt,jdk", "conscrypt,conscrypt"})
-    void shouldNotTakeAClientForWhomItMetBefore(final String provider, final String clientProvider)
-            throws SSLException {
-        final TlsContexts listening = contexts(TestKeys.folder(), Map.of("provider", provider, "clientAuth", "true"));
-        final TlsContexts connecting =
-                contexts(TestKeys.folder(), Map.of("provider", clientProvider, "clientAuth", "true"));
+    void shouldNotResumeSessions(final String provider, final String clientProvider) throws SSLException {
+        final TlsContexts serverContexts =
+                contexts(TestKeys.directory(), Map.of("provider", provider, "clientAuth", "true"));
+        final TlsContexts clientContexts =
+                contexts(TestKeys.directory(), Map.of("provider", clientProvider, "clientAuth", "true"));
         final List<Integer> sent = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            final SSLEngine client = connecting.clientContext().createSSLEngine("server.example", 443);
+            final SSLEngine client = clientContexts.clientContext().createSSLEngine("server.example", 443);
             client.setUseClientMode(true);
-            client.setSSLParameters(connecting.clientParameters());
-            final SSLEngine server = listening.engine(true);
-            sent.add(shakeHands(client, server));
+            client.setSSLParameters(clientContexts.clientParameters());
+            final SSLEngine server = serverContexts.newEngine(true);
+            sent.add(handshake(client, server));
             assertThat(server.getSession().getPeerCertificates()).hasSize(1);
         }
         assertThat(sent)
@@ -93,49 +93,49 @@ class TlsContextsIT {
     @ParameterizedTest
     @ValueSource(strings = {"jdk", "conscrypt"})
     void shouldRefuseACertificateThatIsNotTrusted(final String provider) {
-        refuses(provider, TestKeys.foreign(), "is not one that this end trusts");
+        assertRejected(provider, TestKeys.foreign(), "is not trusted");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"jdk", "conscrypt"})
     void shouldRefuseACertificateThatHasExpired(final String provider) {
         final TlsContexts expired = contexts(TestKeys.expired(), Map.of("provider", provider));
-        assertThatThrownBy(() -> shakeHands(expired.engine(false), expired.engine(true)))
+        assertThatThrownBy(() -> handshake(expired.newEngine(false), expired.newEngine(true)))
                 .isInstanceOf(SSLException.class)
                 .satisfies(e -> assertThat(TlsErrors.reason(e)).contains("expired on"));
-        refuses(provider, TestKeys.early(), "is not valid before");
+        assertRejected(provider, TestKeys.notYetValid(), "is not valid before");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"jdk", "conscrypt"})
-    void shouldVerifyTheClientWhereThatIsAskedFor(final String provider) throws SSLException {
-        final TlsContexts mutual = contexts(TestKeys.folder(), Map.of("provider", provider, "clientAuth", "true"));
-        final SSLEngine server = mutual.engine(true);
-        shakeHands(mutual.engine(false), server);
+    void shouldVerifyClientUnderMutualTls(final String provider) throws SSLException {
+        final TlsContexts mutual = contexts(TestKeys.directory(), Map.of("provider", provider, "clientAuth", "true"));
+        final SSLEngine server = mutual.newEngine(true);
+        handshake(mutual.newEngine(false), server);
         assertThat(server.getSession().getPeerCertificates()).hasSize(1);
 
-        final TlsContexts nobody = contexts(TestKeys.folder(), Map.of("provider", provider));
-        assertThatThrownBy(() -> shakeHands(nobody.engine(false), mutual.engine(true)))
+        final TlsContexts withoutCertificate = contexts(TestKeys.directory(), Map.of("provider", provider));
+        assertThatThrownBy(() -> handshake(withoutCertificate.newEngine(false), mutual.newEngine(true)))
                 .isInstanceOf(SSLException.class)
-                .satisfies(e -> assertThat(TlsErrors.reason(e)).contains("it showed no certificate"));
+                .satisfies(e -> assertThat(TlsErrors.reason(e)).contains("it presented no certificate"));
     }
 
-    private static void refuses(final String provider, final Path keys, final String why) {
-        final TlsContexts ours = contexts(TestKeys.folder(), Map.of("provider", provider));
-        final TlsContexts theirs = contexts(keys, Map.of("provider", provider));
-        assertThatThrownBy(() -> shakeHands(ours.engine(false), theirs.engine(true)))
+    private static void assertRejected(final String provider, final Path keys, final String reason) {
+        final TlsContexts local = contexts(TestKeys.directory(), Map.of("provider", provider));
+        final TlsContexts remote = contexts(keys, Map.of("provider", provider));
+        assertThatThrownBy(() -> handshake(local.newEngine(false), remote.newEngine(true)))
                 .isInstanceOf(SSLException.class)
-                .satisfies(e -> assertThat(TlsErrors.reason(e)).contains(why).doesNotContain("\n"));
+                .satisfies(e -> assertThat(TlsErrors.reason(e)).contains(reason).doesNotContain("\n"));
     }
 
     private static TlsContexts contexts(final Path keys, final Map<String, String> options) {
-        final Map<String, String> given = new LinkedHashMap<>(options);
-        given.put("keys", keys.toString());
-        return TlsContexts.of(Settings.of("tls", TlsContexts.options(), given));
+        final Map<String, String> values = new LinkedHashMap<>(options);
+        values.put("keys", keys.toString());
+        return TlsContexts.of(Settings.of("tls", TlsContexts.options(), values));
     }
 
     /** Returns how many bytes the server sent. */
-    private static int shakeHands(final SSLEngine client, final SSLEngine server) throws SSLException {
+    private static int handshake(final SSLEngine client, final SSLEngine server) throws SSLException {
         final ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
         final ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);
         client.beginHandshake();
@@ -150,7 +150,7 @@ class TlsContextsIT {
             }
         }
         throw new AssertionError(
-                "no end of the handshake: " + client.getHandshakeStatus() + ", " + server.getHandshakeStatus());
+                "the handshake did not complete: " + client.getHandshakeStatus() + ", " + server.getHandshakeStatus());
     }
 
     private static boolean isDone(final SSLEngine engine) {
@@ -169,14 +169,14 @@ class TlsContextsIT {
                 in.flip();
                 final SSLEngineResult result = engine.unwrap(in, application);
                 in.compact();
-                if (result.bytesConsumed() == 0 && !isMore(engine)) {
+                if (result.bytesConsumed() == 0 && !hasPendingWork(engine)) {
                     return;
                 }
             }
         }
     }
 
-    private static boolean isMore(final SSLEngine engine) {
+    private static boolean hasPendingWork(final SSLEngine engine) {
         final HandshakeStatus status = engine.getHandshakeStatus();
         return status == HandshakeStatus.NEED_TASK || status == HandshakeStatus.NEED_WRAP;
     }

@@ -1,4 +1,4 @@
-/** Tests of what their package says. */
+/** Tests of the TLS contexts and channel. */
 @NullMarked
 package io.fizeau.transports.tls.engine;
 

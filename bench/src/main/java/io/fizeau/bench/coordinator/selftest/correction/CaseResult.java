@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.selftest.correction;
 
-import io.fizeau.bench.jmh.LatencyFigures;
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.results.document.Figures;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CorrectedLatency;
 import io.fizeau.results.metric.StallMetrics;
 import java.util.DoubleSummaryStatistics;
@@ -15,37 +15,24 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.results.IterationResult;
 
 /**
- * The known and the measured p99 of a case. Immutable.
+ * The expected and the measured p99 of a validation case. Immutable.
  *
  * @param validationCase the case.
- * @param knownMinNs the min of the known p99 over the baseline iterations.
- * @param knownMaxNs the max. It differs because the host's speed changes between iterations.
+ * @param expectedMinNs the min of the expected p99 over the baseline iterations.
+ * @param expectedMaxNs the max of the expected p99; it differs from the min because the host's speed varies between
+ *     iterations.
  * @param rawNs the raw p99.
- * @param corrected the stall-corrected p99 as tables show it; empty if the fork offered none.
+ * @param corrected the stall-corrected p99 as shown in tables; empty if the fork reported none.
  * @param scalars the iteration's secondary results by label.
  */
 public record CaseResult(
         ValidationCase validationCase,
-        double knownMinNs,
-        double knownMaxNs,
+        double expectedMinNs,
+        double expectedMaxNs,
         double rawNs,
         Optional<CorrectedLatency> corrected,
         Map<String, Double> scalars) {
     private static final double POINT_TOLERANCE = 0.25;
-
-    /** How the corrected p99 relates to the known one. */
-    public enum Agreement {
-        /** A point value within 25% of the known p99. */
-        POINT,
-        /** A range that contains the known p99. */
-        RANGE,
-        /** A value below a baseline that host stalls may have inflated; neither a pass nor a failure. */
-        UNDETERMINED,
-        /** The fork offered no correction. */
-        UNCORRECTED,
-        /** Any other point value or range. */
-        FAILED
-    }
 
     /**
      * Evaluates iterations of one fork that ran with the {@link ContentionProfiler}.
@@ -57,13 +44,13 @@ public record CaseResult(
             final ValidationCase validationCase,
             final List<IterationResult> baselines,
             final IterationResult measured) {
-        final Workload workload = validationCase.workload();
-        final String rawLabel = workload.isOpenLoop() ? LatencyFigures.RESPONSE : LatencyFigures.SERVICE;
+        final FaultWorkload workload = validationCase.workload();
+        final String rawLabel = workload.isOpenLoop() ? IterationMetrics.RESPONSE : IterationMetrics.SERVICE;
         // A case without busy processes is itself a baseline, and the only one with the same host speed.
         final boolean isBaseline = validationCase.busyProcesses() == 0;
-        final DoubleSummaryStatistics knownNs = Stream.concat(
+        final DoubleSummaryStatistics expectedNs = Stream.concat(
                         baselines.stream(), isBaseline ? Stream.of(measured) : Stream.empty())
-                .mapToDouble(iteration -> workload.knownP99Ns(
+                .mapToDouble(iteration -> workload.expectedP99Ns(
                         latency(iteration, rawLabel).orElseThrow(),
                         latency(iteration, ContentionProfiler.PAUSES).orElseThrow()))
                 .summaryStatistics();
@@ -75,37 +62,37 @@ public record CaseResult(
         final Map<String, Double> scalars = new LinkedHashMap<>();
         measured.getSecondaryResults().forEach((label, result) -> scalars.put(label, result.getScore()));
         return new CaseResult(
-                validationCase, knownNs.getMin(), knownNs.getMax(), rawNs, corrected, Map.copyOf(scalars));
+                validationCase, expectedNs.getMin(), expectedNs.getMax(), rawNs, corrected, Map.copyOf(scalars));
     }
 
-    /** Compares the corrected p99 with the known one. */
-    public Agreement agreement() {
+    /** Compares the corrected p99 with the expected p99. */
+    public ValidationOutcome outcome() {
         if (corrected.isEmpty()) {
-            return Agreement.UNCORRECTED;
+            return ValidationOutcome.UNCORRECTED;
         }
-        final CorrectedLatency shown = corrected.get();
-        final double tolerance = shown.isPoint() ? POINT_TOLERANCE : 0;
-        if (shown.lowNs() <= knownMaxNs * (1 + tolerance) && shown.highNs() >= knownMinNs * (1 - tolerance)) {
-            return shown.isPoint() ? Agreement.POINT : Agreement.RANGE;
+        final CorrectedLatency value = corrected.get();
+        final double tolerance = value.isPoint() ? POINT_TOLERANCE : 0;
+        if (value.lowNs() <= expectedMaxNs * (1 + tolerance) && value.highNs() >= expectedMinNs * (1 - tolerance)) {
+            return value.isPoint() ? ValidationOutcome.POINT : ValidationOutcome.RANGE;
         }
-        return validationCase.workload().isP99AtNoiseFloor() && shown.highNs() < knownMinNs
-                ? Agreement.UNDETERMINED
-                : Agreement.FAILED;
+        return validationCase.workload().isP99AtNoiseFloor() && value.highNs() < expectedMinNs
+                ? ValidationOutcome.UNDETERMINED
+                : ValidationOutcome.FAILED;
     }
 
-    /** Formats the known p99 with its unit. */
-    public String knownText() {
-        return text(knownMinNs, knownMaxNs);
+    /** Formats the expected p99 with its unit. */
+    public String expectedText() {
+        return text(expectedMinNs, expectedMaxNs);
     }
 
     /** Formats the corrected p99 with its unit. */
     public String correctedText() {
-        return corrected.map(shown -> text(shown.lowNs(), shown.highNs())).orElse(Figures.NONE);
+        return corrected.map(value -> text(value.lowNs(), value.highNs())).orElse(NumberFormats.NONE);
     }
 
     private static String text(final double lowNs, final double highNs) {
-        final String low = Figures.duration(lowNs);
-        final String high = Figures.duration(highNs);
+        final String low = NumberFormats.duration(lowNs);
+        final String high = NumberFormats.duration(highNs);
         return low.equals(high) ? high : low + " to " + high;
     }
 

@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.selftest.correction;
 
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.coordinator.selftest.fault.FaultControl;
 import io.fizeau.bench.coordinator.selftest.fault.FaultLayer;
 import io.fizeau.bench.jmh.LatencyResult;
-import io.fizeau.core.latency.LatencyRecorder;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -29,12 +29,12 @@ public final class ContentionProfiler implements InternalProfiler {
     private static final int ADAPTIVE_WARM_UP = 1;
 
     private final BusyProcesses busyProcesses = new BusyProcesses();
-    private final LatencyRecorder pauses = LatencyRecorder.ofValues();
+    private final LatencyRecorder pauses = LatencyRecorder.withoutEpisodes();
     private final int[] processCounts;
     private final FaultControl control;
-    private int iterationIndex; // by afterIteration
-    private int warmUpIndex; // by beforeIteration
-    private int measurementIndex; // by beforeIteration
+    private int iterationIndex; // written by afterIteration
+    private int warmUpIndex; // written by beforeIteration
+    private int measurementIndex; // written by beforeIteration
 
     /** Creates the profiler; JMH passes the options that {@link #argument} wrote. */
     public ContentionProfiler(final String options) {
@@ -93,7 +93,7 @@ public final class ContentionProfiler implements InternalProfiler {
         }
         busyProcesses.stop();
         control.pausesNs().forEach(pauses::record);
-        return List.of(new LatencyResult(PAUSES, pauses.take()));
+        return List.of(new LatencyResult(PAUSES, pauses.drain()));
     }
 
     /** Returns false in the fork with which a sliced fork alternates. */

@@ -35,7 +35,7 @@ public final class FaultPlugin implements AutoCloseable {
             ScratchDirectory.delete(directory);
             throw e;
         }
-        System.setProperty(PluginLoader.PROPERTY, PluginLoader.text(List.of(List.of(directory))));
+        System.setProperty(PluginLoader.PROPERTY, PluginLoader.toPropertyValue(List.of(List.of(directory))));
     }
 
     /** Returns the file of the layer's {@link FaultControl}. */
@@ -53,7 +53,7 @@ public final class FaultPlugin implements AutoCloseable {
         try {
             ScratchDirectory.delete(directory);
         } catch (final IOException ignored) {
-            // A few small temporary files must not cost the results.
+            // Ignored: leaking a few temporary files is better than losing the results.
         }
     }
 

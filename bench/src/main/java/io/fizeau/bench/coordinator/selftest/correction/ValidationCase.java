@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.selftest.correction;
 
-import io.fizeau.bench.coordinator.selftest.fault.FaultLayer.Action;
-import io.fizeau.bench.coordinator.selftest.fault.FaultLayer.Location;
+import io.fizeau.bench.coordinator.selftest.fault.FaultAction;
+import io.fizeau.bench.coordinator.selftest.fault.FaultLocation;
 import io.fizeau.core.error.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,18 +15,18 @@ import java.util.stream.IntStream;
  * @param workload the load and its fault.
  * @param busyProcesses the number of processes that compete with the client and the server.
  */
-public record ValidationCase(Workload workload, int busyProcesses) {
+public record ValidationCase(FaultWorkload workload, int busyProcesses) {
     private static final Pattern DEFAULT_CASES = Pattern.compile(
             "(spin-2ms/client/closed|(spin-1ms|gc|timer-8ms)/server/open|loss-0.4-spin/client/open)/[02]");
 
     /** Pauses 2% of the messages, which puts p99 at the median pause. */
-    private static final int PAUSE_EVERY = 50;
+    private static final int PAUSE_PERIOD_MESSAGES = 50;
 
     /** Lets the queue of an open loop drain between full collections, even with a third of a CPU. */
-    private static final int OPEN_LOOP_GC_EVERY = 250;
+    private static final int OPEN_LOOP_GC_PERIOD_MESSAGES = 250;
 
     /** A period of 250 ms. It is longer than a slice, so a timer that restarts at each resume never fires in one. */
-    private static final int TIMER_EVERY = 500;
+    private static final int TIMER_PERIOD_MESSAGES = 500;
 
     /** Returns a name such as {@code spin-1ms/client/open/2}. */
     public String name() {
@@ -62,28 +62,40 @@ public record ValidationCase(Workload workload, int busyProcesses) {
         return pattern.matcher(name()).find();
     }
 
-    private static List<Workload> workloads() {
-        final List<Workload> all = new ArrayList<>();
-        all.add(new Workload("spin-2ms", Action.SPIN, 2_000, PAUSE_EVERY, 0, Location.CLIENT, false));
+    private static List<FaultWorkload> workloads() {
+        final List<FaultWorkload> all = new ArrayList<>();
+        all.add(new FaultWorkload(
+                "spin-2ms", FaultAction.SPIN, 2_000, PAUSE_PERIOD_MESSAGES, 0, FaultLocation.CLIENT, false));
         for (final boolean isOpen : List.of(false, true)) {
-            for (final Location location : Location.values()) {
-                all.add(new Workload("spin-0.3ms", Action.SPIN, 300, PAUSE_EVERY, 0, location, isOpen));
-                all.add(new Workload("spin-1ms", Action.SPIN, 1_000, PAUSE_EVERY, 0, location, isOpen));
-                all.add(new Workload("spin-3ms", Action.SPIN, 3_000, PAUSE_EVERY, 0, location, isOpen));
-                all.add(new Workload("sleep-1ms", Action.SLEEP, 1_000, PAUSE_EVERY, 0, location, isOpen));
-                all.add(new Workload(
-                        "gc", Action.GC, 0, isOpen ? OPEN_LOOP_GC_EVERY : PAUSE_EVERY, 0, location, isOpen));
-                all.add(new Workload("thread", Action.THREAD, 0, 0, 0, location, isOpen));
+            for (final FaultLocation location : FaultLocation.values()) {
+                all.add(new FaultWorkload(
+                        "spin-0.3ms", FaultAction.SPIN, 300, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
+                all.add(new FaultWorkload(
+                        "spin-1ms", FaultAction.SPIN, 1_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
+                all.add(new FaultWorkload(
+                        "spin-3ms", FaultAction.SPIN, 3_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
+                all.add(new FaultWorkload(
+                        "sleep-1ms", FaultAction.SLEEP, 1_000, PAUSE_PERIOD_MESSAGES, 0, location, isOpen));
+                all.add(new FaultWorkload(
+                        "gc",
+                        FaultAction.GC,
+                        0,
+                        isOpen ? OPEN_LOOP_GC_PERIOD_MESSAGES : PAUSE_PERIOD_MESSAGES,
+                        0,
+                        location,
+                        isOpen));
+                all.add(new FaultWorkload("thread", FaultAction.THREAD, 0, 0, 0, location, isOpen));
             }
         }
-        for (final Location location : Location.values()) {
-            all.add(new Workload("loss-0.4", Action.NONE, 0, 0, 250, location, true));
-            all.add(new Workload("loss-2", Action.NONE, 0, 0, 50, location, true));
+        for (final FaultLocation location : FaultLocation.values()) {
+            all.add(new FaultWorkload("loss-0.4", FaultAction.NONE, 0, 0, 250, location, true));
+            all.add(new FaultWorkload("loss-2", FaultAction.NONE, 0, 0, 50, location, true));
         }
-        for (final Location location : Location.values()) {
-            all.add(new Workload("timer-8ms", Action.TIMER, 8_000, TIMER_EVERY, 0, location, true));
+        for (final FaultLocation location : FaultLocation.values()) {
+            all.add(new FaultWorkload("timer-8ms", FaultAction.TIMER, 8_000, TIMER_PERIOD_MESSAGES, 0, location, true));
         }
-        all.add(new Workload("loss-0.4-spin", Action.SPIN, 1_000, PAUSE_EVERY, 250, Location.CLIENT, true));
+        all.add(new FaultWorkload(
+                "loss-0.4-spin", FaultAction.SPIN, 1_000, PAUSE_PERIOD_MESSAGES, 250, FaultLocation.CLIENT, true));
         return all;
     }
 }

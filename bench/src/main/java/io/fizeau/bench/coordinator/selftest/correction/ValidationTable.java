@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.selftest.correction;
 
 import io.fizeau.results.document.Csv;
-import io.fizeau.results.document.Figures;
 import io.fizeau.results.document.Grid;
-import io.fizeau.results.document.Grid.Column;
+import io.fizeau.results.document.GridColumn;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import java.util.ArrayList;
@@ -20,9 +20,9 @@ public record ValidationTable(List<CaseResult> results) {
     private static final List<String> CSV_SCALARS = List.of(
             StallMetrics.FRACTION,
             StallMetrics.EXCLUDED,
-            StallMetrics.OWN,
+            StallMetrics.OWN_THREADS,
             StallMetrics.DEPENDENT,
-            "ledger:lost",
+            "messages:lost",
             WarmUpMetrics.JIT,
             WarmUpMetrics.TIMED_OUT);
 
@@ -32,10 +32,8 @@ public record ValidationTable(List<CaseResult> results) {
     }
 
     /** Returns the number of cases with an outcome. */
-    public long count(final CaseResult.Agreement agreement) {
-        return results.stream()
-                .filter(result -> result.agreement() == agreement)
-                .count();
+    public long count(final ValidationOutcome outcome) {
+        return results.stream().filter(result -> result.outcome() == outcome).count();
     }
 
     /** Returns the table and the counts for a terminal. */
@@ -64,13 +62,13 @@ public record ValidationTable(List<CaseResult> results) {
         for (final CaseResult result : results) {
             final List<String> fields = new ArrayList<>(List.of(
                     result.validationCase().name(),
-                    Workload.lowerCase(result.agreement()),
-                    knownFrom(result),
-                    Csv.number(result.knownMinNs()),
-                    Csv.number(result.knownMaxNs()),
+                    FaultWorkload.lowerCase(result.outcome()),
+                    expectedSource(result),
+                    Csv.number(result.expectedMinNs()),
+                    Csv.number(result.expectedMaxNs()),
                     Csv.number(result.rawNs()),
-                    result.corrected().map(shown -> Csv.number(shown.lowNs())).orElse(""),
-                    result.corrected().map(shown -> Csv.number(shown.highNs())).orElse("")));
+                    result.corrected().map(value -> Csv.number(value.lowNs())).orElse(""),
+                    result.corrected().map(value -> Csv.number(value.highNs())).orElse("")));
             CSV_SCALARS.forEach(label -> fields.add(Csv.number(result.scalar(label))));
             csv.append(Csv.line(fields));
         }
@@ -78,35 +76,35 @@ public record ValidationTable(List<CaseResult> results) {
     }
 
     private String withCounts(final List<String> lines) {
-        return String.join("\n", lines) + "\n\n" + Figures.counted(results.size(), "case")
-                + Stream.of(CaseResult.Agreement.values())
-                        .map(agreement -> count(agreement) + " " + Workload.lowerCase(agreement))
+        return String.join("\n", lines) + "\n\n" + NumberFormats.pluralize(results.size(), "case")
+                + Stream.of(ValidationOutcome.values())
+                        .map(outcome -> count(outcome) + " " + FaultWorkload.lowerCase(outcome))
                         .collect(Collectors.joining(", ", ": ", ".\n"));
     }
 
     private Grid grid() {
         final Grid grid = new Grid(
-                Column.left("fault/side/loop/busy"),
-                Column.right("known p99"),
-                Column.left("from"),
-                Column.right("raw p99"),
-                Column.right("corrected p99"),
-                Column.right("stalled"),
-                Column.left("outcome"));
+                GridColumn.left("fault/side/loop/busy"),
+                GridColumn.right("known p99"),
+                GridColumn.left("from"),
+                GridColumn.right("raw p99"),
+                GridColumn.right("corrected p99"),
+                GridColumn.right("stalled"),
+                GridColumn.left("outcome"));
         for (final CaseResult result : results) {
             grid.add(List.of(
                     result.validationCase().name(),
-                    result.knownText(),
-                    knownFrom(result),
-                    Figures.duration(result.rawNs()),
+                    result.expectedText(),
+                    expectedSource(result),
+                    NumberFormats.duration(result.rawNs()),
                     result.correctedText(),
-                    Figures.percent(result.scalar(StallMetrics.FRACTION)),
-                    Workload.lowerCase(result.agreement())));
+                    NumberFormats.percent(result.scalar(StallMetrics.FRACTION)),
+                    FaultWorkload.lowerCase(result.outcome())));
         }
         return grid;
     }
 
-    private static String knownFrom(final CaseResult result) {
-        return Workload.lowerCase(result.validationCase().workload().knownFrom());
+    private static String expectedSource(final CaseResult result) {
+        return FaultWorkload.lowerCase(result.validationCase().workload().expectedP99Source());
     }
 }

@@ -1,4 +1,4 @@
-/** The cases, known percentiles and results that validate stall correction. */
+/** The cases, expected percentiles and results that validate stall correction. */
 @NullMarked
 package io.fizeau.bench.coordinator.selftest.correction;
 

@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.selftest.fault;
 
-import io.fizeau.core.layer.Decoded;
+import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -22,10 +22,11 @@ import org.agrona.MutableDirectBuffer;
  * validation loads it as a plug-in whose class path contains {@link FaultControl#RESOURCE}. Stateless.
  */
 public final class FaultLayer implements TransformLayer {
-    private static final Option<Action> ACTION =
-            Option.choice("action", Action.class, Action.NONE, "how the sender is delayed");
-    private static final Option<Location> IN = Option.choice("in", Location.class, Location.CLIENT, "the faulty end");
-    private static final Option<Integer> US =
+    private static final Option<FaultAction> ACTION =
+            Option.choice("action", FaultAction.class, FaultAction.NONE, "how the sender is delayed");
+    private static final Option<FaultLocation> LOCATION =
+            Option.choice("in", FaultLocation.class, FaultLocation.CLIENT, "the side that injects the fault");
+    private static final Option<Integer> PAUSE_US =
             Option.integer("us", 0, 0, 1_000_000, "the duration of a spin or sleep in microseconds");
     private static final Option<Integer> EVERY =
             Option.integer("every", 0, 0, 1_000_000, "pauses in every nth send; 0 for never");
@@ -37,30 +38,6 @@ public final class FaultLayer implements TransformLayer {
             "pauses in the first send this long after the last pause began; 0 for never");
     private static final Option<Integer> DROP_EVERY =
             Option.integer("dropEvery", 0, 0, 1_000_000, "drops every nth received message; 0 for never");
-
-    /** The way in which the sending thread is delayed. */
-    public enum Action {
-        /** No delay. */
-        NONE,
-        /** A send spins on the clock. */
-        SPIN,
-        /** A send spins when a timer has expired, however few messages were sent since the last pause. */
-        TIMER,
-        /** A send parks its thread. */
-        SLEEP,
-        /** A send triggers a full stop-the-world collection. */
-        GC,
-        /** A background thread spins on the sender's CPU for as long as the connection is open. */
-        THREAD
-    }
-
-    /** The end that injects the fault. */
-    public enum Location {
-        /** The connecting end. */
-        CLIENT,
-        /** The accepting end. */
-        SERVER
-    }
 
     /** Creates the layer; called by the service loader. */
     public FaultLayer() {}
@@ -77,7 +54,7 @@ public final class FaultLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(ACTION, IN, US, EVERY, PERIOD_US, DROP_EVERY);
+        return List.of(ACTION, LOCATION, PAUSE_US, EVERY, PERIOD_US, DROP_EVERY);
     }
 
     @Override
@@ -87,14 +64,14 @@ public final class FaultLayer implements TransformLayer {
     }
 
     @Override
-    public int worstGrowthBytes(final Settings settings, final int messageBytes) {
+    public int maxOverheadBytes(final Settings settings, final int messageBytes) {
         return 0;
     }
 
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
         final FaultControl control = new FaultControl(controlFile());
-        final boolean isInClient = settings.get(IN) == Location.CLIENT;
+        final boolean isInClient = settings.get(LOCATION) == FaultLocation.CLIENT;
         final Settings noFaults = Settings.of(name(), options(), Map.of());
         return isConnecting -> new Injector(isConnecting == isInClient ? settings : noFaults, control);
     }
@@ -111,7 +88,7 @@ public final class FaultLayer implements TransformLayer {
 
     private static final class Countdown {
         private final long period;
-        private long remaining; // by the thread of one direction
+        private long remaining; // written by the sending or the receiving thread, never both
 
         Countdown(final int messages) {
             period = messages == 0 ? Long.MAX_VALUE : (long) messages * FaultControl.THROTTLE_FACTOR;
@@ -130,22 +107,22 @@ public final class FaultLayer implements TransformLayer {
 
     private static final class Injector implements Transform {
         private final FaultControl control;
-        private final Action action;
+        private final FaultAction action;
         private final long pauseNs;
         private final long periodNs;
-        private long lastPauseNs = System.nanoTime(); // by the sending thread
+        private long lastPauseNs = System.nanoTime(); // written by the sending thread
         private final Countdown nextPause;
         private final Countdown nextDrop;
-        private volatile boolean isClosed; // by close
+        private volatile boolean isClosed; // written by close
 
         Injector(final Settings settings, final FaultControl control) {
             this.control = control;
             action = settings.get(ACTION);
-            pauseNs = settings.get(US) * 1_000L;
+            pauseNs = settings.get(PAUSE_US) * 1_000L;
             periodNs = settings.get(PERIOD_US) * 1_000L;
             nextPause = new Countdown(settings.get(EVERY));
             nextDrop = new Countdown(settings.get(DROP_EVERY));
-            if (action == Action.THREAD) {
+            if (action == FaultAction.THREAD) {
                 // Like a library's thread, it bypasses the node's factory and inherits its creator's CPU affinity.
                 final Thread thread = new Thread(this::spinUntilClosed, "fault-background");
                 thread.setDaemon(true);
@@ -165,14 +142,14 @@ public final class FaultLayer implements TransformLayer {
         }
 
         @Override
-        public Decoded decode(
+        public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
             message.wrap(encoded, offset, length);
-            return nextDrop.expiresAfter(control.step()) ? Decoded.DROPPED : Decoded.MESSAGE;
+            return nextDrop.expiresAfter(control.step()) ? DecodeResult.DROPPED : DecodeResult.MESSAGE;
         }
 
         @Override
-        public String complaint() {
+        public String rejectionReason() {
             return "injected loss";
         }
 
@@ -184,12 +161,12 @@ public final class FaultLayer implements TransformLayer {
         private void pause() {
             final long startNs = System.nanoTime();
             lastPauseNs = startNs;
-            if (action == Action.GC) {
+            if (action == FaultAction.GC) {
                 System.gc();
             }
             long elapsedNs = System.nanoTime() - startNs;
             while (elapsedNs < pauseNs) {
-                if (action == Action.SLEEP) {
+                if (action == FaultAction.SLEEP) {
                     LockSupport.parkNanos(pauseNs - elapsedNs);
                 }
                 elapsedNs = System.nanoTime() - startNs;

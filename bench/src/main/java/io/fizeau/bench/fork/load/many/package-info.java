@@ -1,4 +1,4 @@
-/** The loads that need many connections, or new ones all the time: setting up, echoing on thousands, one to many. */
+/** Multi-connection load generators: connection churn, echo over many connections, and fan-out. */
 @NullMarked
 package io.fizeau.bench.fork.load.many;
 

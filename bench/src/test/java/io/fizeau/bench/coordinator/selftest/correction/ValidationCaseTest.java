@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.fizeau.bench.coordinator.selftest.fault.FaultLayer.Action;
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.coordinator.selftest.fault.FaultAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.latency.LatencyDistribution;
-import io.fizeau.core.latency.LatencyRecorder;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.metric.CorrectedLatency;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ValidationCaseTest {
     @Test
-    void shouldSelectTheMatrixASubsetOrOneCase() {
+    void shouldSelectAllDefaultOrMatchingCases() {
         assertThat(select(".")).extracting(ValidationCase::name).hasSize(96).doesNotHaveDuplicates();
         assertThat(ValidationCase.select(List.of())).hasSize(10);
         assertThat(select("gc/server/open/4")).hasSize(1);
@@ -30,13 +30,13 @@ class ValidationCaseTest {
     }
 
     @Test
-    void shouldKnowTheP99OfASimulatedQueue() {
+    void shouldPredictP99OfSimulatedQueue() {
         long rttNs = 10_000;
         long loggedPauseNs = 8_000_000;
         for (ValidationCase each : select("/0$")) {
-            Workload workload = each.workload();
-            long pauseNs = workload.action() == Action.SPIN ? workload.pauseUs() * 1_000L : loggedPauseNs;
-            LatencyRecorder simulated = LatencyRecorder.ofValues();
+            FaultWorkload workload = each.workload();
+            long pauseNs = workload.action() == FaultAction.SPIN ? workload.pauseUs() * 1_000L : loggedPauseNs;
+            LatencyRecorder simulated = LatencyRecorder.withoutEpisodes();
             long waitNs = 0;
             for (int i = 0; i < 10_000; i++) {
                 waitNs = workload.isOpenLoop() ? Math.max(0, waitNs - 500_000) : 0;
@@ -47,9 +47,9 @@ class ValidationCaseTest {
                 simulated.record(isLost ? 200_000_000 : waitNs + rttNs);
             }
 
-            assertThat(workload.knownP99Ns(constant(rttNs), constant(loggedPauseNs)))
+            assertThat(workload.expectedP99Ns(constant(rttNs), constant(loggedPauseNs)))
                     .as(workload.name())
-                    .isCloseTo((double) simulated.take().percentileNs(99), withinPercentage(0.5));
+                    .isCloseTo((double) simulated.drain().percentileNs(99), withinPercentage(0.5));
         }
     }
 
@@ -64,17 +64,17 @@ class ValidationCaseTest {
         "110, 900, FAILED",
         "10, 90, FAILED"
     })
-    void shouldCompareTheShownValueWithTheKnownOne(double lowNs, double highNs, CaseResult.Agreement expected) {
-        assertThat(result(Optional.of(new CorrectedLatency(lowNs, highNs))).agreement())
+    void shouldCompareCorrectedWithExpectedP99(double lowNs, double highNs, ValidationOutcome expected) {
+        assertThat(result(Optional.of(new CorrectedLatency(lowNs, highNs))).outcome())
                 .isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"loss-0.4/, 10, UNDETERMINED", "loss-0.4/, 900, FAILED", "loss-2/, 10, FAILED", "thread/, 10, FAILED"})
-    void shouldDoubtTheBaselineOnlyAtTheNoiseFloor(String fault, double shownNs, CaseResult.Agreement expected) {
+    void shouldBeUndeterminedOnlyAtNoiseFloor(String fault, double shownNs, ValidationOutcome expected) {
         Optional<CorrectedLatency> shown = Optional.of(new CorrectedLatency(shownNs, shownNs));
 
-        assertThat(new CaseResult(select(fault).get(0), 100, 100, 100, shown, Map.of()).agreement())
+        assertThat(new CaseResult(select(fault).get(0), 100, 100, 100, shown, Map.of()).outcome())
                 .isEqualTo(expected);
     }
 
@@ -108,8 +108,8 @@ class ValidationCaseTest {
     }
 
     private static LatencyDistribution constant(long valueNs) {
-        LatencyRecorder recorder = LatencyRecorder.ofValues();
+        LatencyRecorder recorder = LatencyRecorder.withoutEpisodes();
         recorder.record(valueNs);
-        return recorder.take();
+        return recorder.drain();
     }
 }

@@ -1,0 +1,303 @@
+package io.fizeau.bench.common.host;
+
+import io.fizeau.core.host.HostFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.NetworkChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/**
+ * The host metadata needed to assess or reproduce a measurement: CPU, clock, memory, network settings and limits. A
+ * value that cannot be read is included with the prefix {@link HostFiles#UNAVAILABLE} and the cause. Uses only files
+ * and system calls, and starts no process.
+ */
+public final class HostManifest {
+    private static final int REQUESTED_BUFFER_BYTES = 16 << 20;
+
+    private HostManifest() {}
+
+    /**
+     * Reads the metadata of this host, which takes a few milliseconds.
+     *
+     * @return an unmodifiable map in display order.
+     */
+    public static Map<String, String> read() {
+        final HostFiles files = HostFiles.ofThisHost();
+        final Map<String, String> metadata = new LinkedHashMap<>(read(files));
+        NetworkMetadata.addFromSystemCalls(metadata, files);
+        metadata.put("hostName", hostName());
+        metadata.put("os", System.getProperty("os.name") + ' ' + System.getProperty("os.arch"));
+        metadata.put(
+                "availableProcessors", Integer.toString(Runtime.getRuntime().availableProcessors()));
+        metadata.put("devShmFreeBytes", freeBytes(Path.of("/dev/shm")));
+        metadata.put("tmpFreeBytes", freeBytes(Path.of(System.getProperty("java.io.tmpdir"))));
+        addSocketBuffers(metadata, "tcp", SocketChannel::open);
+        addSocketBuffers(metadata, "udp", DatagramChannel::open);
+        return Collections.unmodifiableMap(metadata);
+    }
+
+    /** Returns the name, MTU, speed and offloads of the network interface that has the given local address. */
+    public static String describeInterface(final InetAddress address) {
+        return NetworkMetadata.describeInterface(HostFiles.ofThisHost(), address);
+    }
+
+    /** Reads the metadata that is available from files, in display order. */
+    static Map<String, String> read(final HostFiles files) {
+        final Map<String, String> metadata = new LinkedHashMap<>();
+        metadata.put("kernel", files.text("/proc/version"));
+        metadata.put("kernelCommandLine", files.text("/proc/cmdline"));
+        CpuMetadata.addTo(metadata, files);
+        addMemory(metadata, files);
+        addVirtualization(metadata, files);
+        NetworkMetadata.addTo(metadata, files);
+        metadata.put("loadAverage", files.text("/proc/loadavg"));
+        metadata.put("pressureCpu", firstLine(files.text("/proc/pressure/cpu")));
+        metadata.put("pressureMemory", firstLine(files.text("/proc/pressure/memory")));
+        return metadata;
+    }
+
+    private static void addMemory(final Map<String, String> metadata, final HostFiles files) {
+        metadata.put("memoryTotal", files.field("/proc/meminfo", "MemTotal"));
+        metadata.put("swapTotal", files.field("/proc/meminfo", "SwapTotal"));
+        metadata.put("transparentHugePages", files.choice("/sys/kernel/mm/transparent_hugepage/enabled"));
+        metadata.put("transparentHugePagesDefrag", files.choice("/sys/kernel/mm/transparent_hugepage/defrag"));
+        metadata.put("hugePages", files.field("/proc/meminfo", "HugePages_Total"));
+        metadata.put("numaBalancing", files.text("/proc/sys/kernel/numa_balancing"));
+        metadata.put("limitLockedMemory", limit(files, "Max locked memory"));
+        metadata.put("limitOpenFiles", limit(files, "Max open files"));
+    }
+
+    private static void addVirtualization(final Map<String, String> metadata, final HostFiles files) {
+        final String flags = files.field("/proc/cpuinfo", "flags");
+        final String isGuest =
+                !HostFiles.isKnown(flags) ? flags : Boolean.toString((' ' + flags + ' ').contains(" hypervisor "));
+        metadata.put("virtualMachine", isGuest);
+        metadata.put("machineVendor", files.text("/sys/class/dmi/id/sys_vendor"));
+        metadata.put("machineProduct", files.text("/sys/class/dmi/id/product_name"));
+        metadata.put("container", Boolean.toString(files.exists("/.dockerenv") || files.exists("/run/.containerenv")));
+        metadata.put("cgroup", files.text("/proc/self/cgroup").replace("\n", "; "));
+        metadata.put("cgroupCpuMax", CgroupLimits.cpuMax(files));
+        metadata.put("cgroupMemoryMax", CgroupLimits.memoryMax(files));
+        metadata.put("cgroupCpus", files.text("/sys/fs/cgroup/cpuset.cpus.effective"));
+    }
+
+    /**
+     * Returns the soft limit from a row of /proc/self/limits, whose columns are name, soft limit, hard limit and unit.
+     */
+    private static String limit(final HostFiles files, final String name) {
+        final String text = files.text("/proc/self/limits");
+        if (!HostFiles.isKnown(text)) {
+            return text;
+        }
+        return text.lines()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.substring(name.length()).strip().split("\\s+", 2)[0])
+                .findFirst()
+                .orElse(HostFiles.UNAVAILABLE + "/proc/self/limits has no '" + name + "'");
+    }
+
+    private static String firstLine(final String text) {
+        return text.lines().findFirst().orElse(text);
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (final UnknownHostException e) {
+            return HostFiles.UNAVAILABLE + e.getMessage();
+        }
+    }
+
+    private static String freeBytes(final Path directory) {
+        try {
+            final FileStore store = Files.getFileStore(directory);
+            return Long.toString(store.getUsableSpace());
+        } catch (final IOException e) {
+            return HostFiles.UNAVAILABLE + directory + ": " + e.getMessage();
+        }
+    }
+
+    /** Adds the default socket buffer sizes, and the sizes that the kernel grants for a large request. */
+    private static void addSocketBuffers(
+            final Map<String, String> metadata, final String protocol, final Callable<NetworkChannel> opener) {
+        String defaultSizes;
+        String maxSizes;
+        try (NetworkChannel channel = opener.call()) {
+            defaultSizes = bufferSizes(channel);
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, REQUESTED_BUFFER_BYTES);
+            channel.setOption(StandardSocketOptions.SO_SNDBUF, REQUESTED_BUFFER_BYTES);
+            maxSizes = bufferSizes(channel);
+        } catch (final Exception e) {
+            defaultSizes = HostFiles.UNAVAILABLE + e;
+            maxSizes = defaultSizes;
+        }
+        metadata.put(protocol + "SocketBuffers", defaultSizes);
+        metadata.put(protocol + "SocketBuffersAsked" + (REQUESTED_BUFFER_BYTES >> 20) + "MiB", maxSizes);
+    }
+
+    private static String bufferSizes(final NetworkChannel channel) throws IOException {
+        return "receive " + channel.getOption(StandardSocketOptions.SO_RCVBUF) + " send "
+                + channel.getOption(StandardSocketOptions.SO_SNDBUF) + " bytes";
+    }
+
+    /** Collects the network settings. */
+    private static final class NetworkMetadata {
+        private static final String NET = "/sys/class/net";
+
+        private NetworkMetadata() {}
+
+        static void addTo(final Map<String, String> metadata, final HostFiles files) {
+            metadata.put("interfaces", interfaces(files));
+            metadata.put("congestionControl", files.text("/proc/sys/net/ipv4/tcp_congestion_control"));
+            metadata.put("congestionControls", files.text("/proc/sys/net/ipv4/tcp_available_congestion_control"));
+            metadata.put("defaultQdisc", files.text("/proc/sys/net/core/default_qdisc"));
+            metadata.put("tcpReceiveBuffer", files.text("/proc/sys/net/ipv4/tcp_rmem"));
+            metadata.put("tcpSendBuffer", files.text("/proc/sys/net/ipv4/tcp_wmem"));
+            metadata.put("maxReceiveBuffer", files.text("/proc/sys/net/core/rmem_max"));
+            metadata.put("maxSendBuffer", files.text("/proc/sys/net/core/wmem_max"));
+            metadata.put("busyPollUs", files.text("/proc/sys/net/core/busy_poll"));
+        }
+
+        /** Adds the settings that are available only through system calls. */
+        static void addFromSystemCalls(final Map<String, String> metadata, final HostFiles files) {
+            final List<String> names = files.names(NET);
+            final Map<Integer, String> namesByIndex = new HashMap<>();
+            for (final String name : names) {
+                final String index = files.text(NET + '/' + name + "/ifindex");
+                if (index.matches("\\d{1,9}")) {
+                    namesByIndex.put(Integer.valueOf(index), name);
+                }
+            }
+            metadata.put("offloads", Offloads.of(names));
+            metadata.put("qdisc", QueueDisciplines.read(namesByIndex));
+        }
+
+        private static String interfaces(final HostFiles files) {
+            final List<String> all =
+                    files.names(NET).stream().map(name -> describe(files, name)).toList();
+            return all.isEmpty() ? HostFiles.UNAVAILABLE + NET + " lists none" : String.join("; ", all);
+        }
+
+        private static String describe(final HostFiles files, final String name) {
+            final String directory = NET + '/' + name;
+            return name + " mtu " + files.text(directory + "/mtu") + ' ' + files.text(directory + "/operstate")
+                    + speed(files, name);
+        }
+
+        private static String speed(final HostFiles files, final String name) {
+            final String speed = files.text(NET + '/' + name + "/speed");
+            return HostFiles.isKnown(speed) && !speed.startsWith("-") ? ' ' + speed + " Mbit/s" : "";
+        }
+
+        static String describeInterface(final HostFiles files, final InetAddress address) {
+            try {
+                final NetworkInterface networkInterface = NetworkInterface.getByInetAddress(address);
+                if (networkInterface == null) {
+                    return HostFiles.UNAVAILABLE + address.getHostAddress() + " is not an address of this host";
+                }
+                return networkInterface.getName() + " mtu " + networkInterface.getMTU()
+                        + speed(files, networkInterface.getName()) + "; "
+                        + Offloads.of(List.of(networkInterface.getName()));
+            } catch (final SocketException e) {
+                return HostFiles.UNAVAILABLE + e.getMessage();
+            }
+        }
+    }
+
+    /**
+     * The cgroup v1 or v2 limits of this process. A limit applies to all descendant cgroups, so the tightest limit
+     * among the ancestors is effective. A container sees its own cgroup as the root.
+     */
+    private static final class CgroupLimits {
+        private static final String ROOT = "/sys/fs/cgroup";
+
+        private CgroupLimits() {}
+
+        /** Returns the CPU limit in cgroup v2 format: the quota in microseconds or {@code max}, and the period. */
+        static String cpuMax(final HostFiles files) {
+            String tightest = HostFiles.UNAVAILABLE + ROOT + " has no cpu.max and no cpu.cfs_quota_us";
+            double minLimit = Double.POSITIVE_INFINITY;
+            for (final String group : groups(files, "cpu")) {
+                final String quota = files.text(group + "/cpu.cfs_quota_us");
+                final String text = HostFiles.isKnown(quota)
+                        ? (quota.startsWith("-") ? "max" : quota) + ' ' + files.text(group + "/cpu.cfs_period_us")
+                        : files.text(group + "/cpu.max");
+                final double cpuCount = quotaInCpus(text);
+                if (cpuCount < minLimit || (!HostFiles.isKnown(tightest) && HostFiles.isKnown(text))) {
+                    tightest = text;
+                    minLimit = cpuCount;
+                }
+            }
+            return tightest;
+        }
+
+        /** Returns the memory limit in bytes, or {@code max}. */
+        static String memoryMax(final HostFiles files) {
+            String tightest = HostFiles.UNAVAILABLE + ROOT + " has no memory.max and no memory.limit_in_bytes";
+            double minLimit = Double.POSITIVE_INFINITY;
+            for (final String group : groups(files, "memory")) {
+                final String v1Limit = files.text(group + "/memory.limit_in_bytes");
+                // cgroup v1 encodes "no limit" as a very large number.
+                final String text = HostFiles.isKnown(v1Limit)
+                        ? parseLimit(v1Limit) > Long.MAX_VALUE / 2.0 ? "max" : v1Limit
+                        : files.text(group + "/memory.max");
+                if (parseLimit(text) < minLimit || (!HostFiles.isKnown(tightest) && HostFiles.isKnown(text))) {
+                    tightest = text;
+                    minLimit = parseLimit(text);
+                }
+            }
+            return tightest;
+        }
+
+        /** Returns the v1 and v2 directories of this process's cgroups and their ancestors. */
+        private static List<String> groups(final HostFiles files, final String controller) {
+            final List<String> groups = new ArrayList<>();
+            files.text("/proc/self/cgroup").lines().forEach(line -> {
+                final String[] fields = line.split(":", 3);
+                if (fields.length == 3 && fields[1].isEmpty()) {
+                    addWithAncestors(groups, ROOT, fields[2]);
+                } else if (fields.length == 3 && List.of(fields[1].split(",")).contains(controller)) {
+                    addWithAncestors(groups, ROOT + '/' + fields[1], fields[2]);
+                    addWithAncestors(groups, ROOT + '/' + controller, fields[2]);
+                }
+            });
+            if (groups.isEmpty()) {
+                groups.addAll(List.of(ROOT, ROOT + '/' + controller));
+            }
+            return groups;
+        }
+
+        private static void addWithAncestors(final List<String> groups, final String root, final String path) {
+            for (String group = path;
+                    group.length() > 1;
+                    group = group.substring(0, Math.max(0, group.lastIndexOf('/')))) {
+                groups.add(root + group);
+            }
+            groups.add(root);
+        }
+
+        private static double quotaInCpus(final String cpuMax) {
+            final String[] fields = cpuMax.split(" ", 2);
+            return fields.length == 2 ? parseLimit(fields[0]) / parseLimit(fields[1]) : Double.POSITIVE_INFINITY;
+        }
+
+        private static double parseLimit(final String text) {
+            return text.matches("\\d+") ? Double.parseDouble(text) : Double.POSITIVE_INFINITY;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.fizeau.bench.common.host;
+
+import io.fizeau.core.host.HostFiles;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The metadata of this JVM: version, arguments, garbage collector, heap size and the effective value of each
+ * non-default flag. The keys match those that a run's manifest uses for the forked JVM. A value that cannot be read is
+ * included with the cause.
+ */
+public final class JvmManifest {
+    /** HotSpot's collectors, as in {@code -XX:+Use<name>GC}. Other flags have the same form. */
+    public static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z", "Shenandoah", "Epsilon");
+
+    /** A flag as {@code VM.flags} shows it: {@code -XX:+Name}, {@code -XX:-Name} or {@code -XX:Name=value}. */
+    private static final Pattern FLAG = Pattern.compile("-XX:(?:([+-])(\\w+)|(\\w+)=(\\S*))");
+
+    private JvmManifest() {}
+
+    /**
+     * Reads the metadata of this JVM, which takes about 100 ms, mostly for JMX.
+     *
+     * @return an unmodifiable map in display order.
+     */
+    public static Map<String, String> read() {
+        final RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
+        final Map<String, String> metadata = new LinkedHashMap<>();
+        metadata.put("executable", System.getProperty("java.home") + "/bin/java");
+        metadata.put("arguments", String.join(" ", runtime.getInputArguments()));
+        metadata.put("javaVersion", System.getProperty("java.version"));
+        metadata.put("vmName", runtime.getVmName());
+        metadata.put("vmVersion", runtime.getVmVersion());
+        metadata.put("heapMaxBytes", Long.toString(Runtime.getRuntime().maxMemory()));
+        addFlags(metadata, DiagnosticCommands.run("vmFlags"));
+        return Collections.unmodifiableMap(metadata);
+    }
+
+    /** Adds the non-default flags from the output of {@code VM.flags}. */
+    static void addFlags(final Map<String, String> metadata, final String text) {
+        if (!HostFiles.isKnown(text)) {
+            metadata.put("collector", text);
+            metadata.put("flags", text);
+            return;
+        }
+        final Matcher flag = FLAG.matcher(text);
+        while (flag.find()) {
+            final String name = flag.group(2) == null ? flag.group(3) : flag.group(2);
+            final String value = flag.group(1) == null
+                    ? flag.group(4)
+                    : Boolean.toString(flag.group(1).equals("+"));
+            metadata.put("flag." + name, value);
+        }
+        addCollector(metadata);
+    }
+
+    /** Adds the entry {@code collector}, which it derives from the entries {@code flag.<name>}. */
+    public static void addCollector(final Map<String, String> manifest) {
+        manifest.put(
+                "collector",
+                COLLECTORS.stream()
+                        .filter(name -> "true".equals(manifest.get("flag.Use" + name + "GC")))
+                        .findFirst()
+                        .orElse(HostFiles.UNAVAILABLE + "no flag selects a collector"));
+    }
+}

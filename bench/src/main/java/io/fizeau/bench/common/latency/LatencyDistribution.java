@@ -1,0 +1,189 @@
+package io.fizeau.bench.common.latency;
+
+import java.io.Serializable;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latency distribution of one phase, or the lossless merge of several. Percentiles are computed from the merged
+ * histogram and are never averaged.
+ *
+ * <p>{@link #isSupported(double)} requires at least ten samples and ten separate <em>episodes</em> above a percentile.
+ * An 8 ms preemption at 100,000 msg/s delays 800 messages, but they have one cause and are therefore one observation of
+ * the tail. An episode is a maximal run of consecutive values above a threshold, so the episode count equals the number
+ * of upcrossings of that threshold. It is derived for all thresholds at once from the start and end values of each rise
+ * in the sequence. This is runs declustering with run length 1 (Leadbetter, Lindgren and Rootzen, <em>Extremes and
+ * Related Properties of Random Sequences and Processes</em>, 1983).
+ *
+ * <p>Immutable, provided that callers do not modify {@link #histogram()}.
+ */
+public final class LatencyDistribution implements Serializable {
+    private static final long serialVersionUID = 1L;
+
+    /** The min number of samples, and of episodes, above a supported percentile. */
+    public static final int MIN_TAIL_COUNT = 10;
+
+    private static final double HUNDRED = 100.0;
+    /** Absorbs floating-point error in 1 - 0.999, so that 10 of 10,000 samples support p99.9. */
+    private static final double ROUNDING_TOLERANCE = 1e-6;
+
+    private final Histogram values;
+    private final @Nullable Histogram risesFrom;
+    private final @Nullable Histogram risesTo;
+
+    private LatencyDistribution(
+            final Histogram values, final @Nullable Histogram risesFrom, final @Nullable Histogram risesTo) {
+        this.values = values;
+        this.risesFrom = risesFrom;
+        this.risesTo = risesTo;
+    }
+
+    static LatencyDistribution of(
+            final Histogram values, final @Nullable Histogram risesFrom, final @Nullable Histogram risesTo) {
+        return new LatencyDistribution(values, risesFrom, risesTo);
+    }
+
+    /**
+     * Returns a distribution without episode counts, for values that another program recorded. Support for its
+     * percentiles depends only on the sample count.
+     *
+     * @param values the histogram, of which the distribution takes ownership.
+     */
+    public static LatencyDistribution of(final Histogram values) {
+        return new LatencyDistribution(values, null, null);
+    }
+
+    /**
+     * Merges distributions into a new one. The operation is associative and commutative.
+     *
+     * @param parts at least one distribution. The result has episode counts only if all parts have them.
+     */
+    public static LatencyDistribution merge(final Collection<LatencyDistribution> parts) {
+        final boolean hasEpisodes = parts.stream().allMatch(part -> part.risesFrom != null);
+        final Histogram values = newHistogram();
+        final Histogram from = hasEpisodes ? newHistogram() : null;
+        final Histogram to = hasEpisodes ? newHistogram() : null;
+        for (final LatencyDistribution part : parts) {
+            values.add(part.values);
+            if (from != null && to != null && part.risesFrom != null && part.risesTo != null) {
+                from.add(part.risesFrom);
+                to.add(part.risesTo);
+            }
+        }
+        return new LatencyDistribution(values, from, to);
+    }
+
+    /**
+     * Merges distributions that different threads recorded over the same period. A stall that affects several threads
+     * is one episode, but episodes cannot be matched across threads afterwards. The episode count at each threshold is
+     * therefore the max over the parts, which is a lower bound.
+     *
+     * @param parts at least one distribution. The result has episode counts only if all parts have them.
+     */
+    public static LatencyDistribution mergeConcurrent(final List<LatencyDistribution> parts) {
+        if (parts.size() == 1) {
+            return parts.get(0);
+        }
+        final LatencyDistribution merged = merge(parts);
+        if (merged.risesFrom == null || merged.risesTo == null) {
+            return merged;
+        }
+        final Histogram from = newHistogram();
+        final Histogram to = newHistogram();
+        final long[] episodeCounts = new long[parts.size()];
+        long previousMax = 0;
+        for (final long level : levels(merged.risesFrom, merged.risesTo)) {
+            long maxEpisodes = 0;
+            for (int i = 0; i < episodeCounts.length; i++) {
+                episodeCounts[i] += parts.get(i).episodeDeltaAt(level);
+                maxEpisodes = Math.max(maxEpisodes, episodeCounts[i]);
+            }
+            (maxEpisodes > previousMax ? from : to).recordValueWithCount(level, Math.abs(maxEpisodes - previousMax));
+            previousMax = maxEpisodes;
+        }
+        return new LatencyDistribution(merged.values, from, to);
+    }
+
+    /** Returns the change in the episode count from the next lower level to this one. */
+    private long episodeDeltaAt(final long level) {
+        return risesFrom == null || risesTo == null
+                ? 0
+                : risesFrom.getCountAtValue(level) - risesTo.getCountAtValue(level);
+    }
+
+    /** Returns the levels at which the episode count may change, in ascending order. */
+    private static SortedSet<Long> levels(final Histogram... rises) {
+        final SortedSet<Long> levels = new TreeSet<>();
+        for (final Histogram histogram : rises) {
+            histogram.recordedValues().forEach(value -> levels.add(value.getValueIteratedTo()));
+        }
+        return levels;
+    }
+
+    /** Merges at least one distribution, like {@link #merge(Collection)}. */
+    public static LatencyDistribution merge(final LatencyDistribution... parts) {
+        return merge(List.of(parts));
+    }
+
+    private static Histogram newHistogram() {
+        return new Histogram(LatencyRecorder.MAX_LATENCY_NS, LatencyRecorder.SIGNIFICANT_DIGITS);
+    }
+
+    /** Returns the number of samples, including the censored samples of missing messages. */
+    public long count() {
+        return values.getTotalCount();
+    }
+
+    /**
+     * Returns the value at a percentile to three significant digits, or 0 if there are no samples.
+     *
+     * @param percentile from 0 to 100.
+     */
+    public long percentileNs(final double percentile) {
+        return count() == 0 ? 0 : values.getValueAtPercentile(percentile);
+    }
+
+    /** Returns the mean, or 0 if there are no samples. */
+    public double meanNs() {
+        return count() == 0 ? 0 : values.getMean();
+    }
+
+    /** Returns the max, or 0 if there are no samples. */
+    public long maxNs() {
+        return count() == 0 ? 0 : values.getMaxValue();
+    }
+
+    /** Returns the number of episodes above a threshold, or -1 if episodes were not recorded. */
+    public long episodesAbove(final long levelNs) {
+        if (risesFrom == null || risesTo == null) {
+            return -1;
+        }
+        final long upTo = values.highestEquivalentValue(levelNs);
+        return risesFrom.getCountBetweenValues(0, upTo) - risesTo.getCountBetweenValues(0, upTo);
+    }
+
+    /**
+     * Returns whether there is enough data to report a percentile. This requires at least {@value #MIN_TAIL_COUNT}
+     * samples above it. From p90 upwards, where one event can dominate the tail, it also requires as many episodes, if
+     * they were recorded.
+     *
+     * @param percentile from 0 inclusive to 100 exclusive.
+     */
+    public boolean isSupported(final double percentile) {
+        final double tailSamples = count() * (HUNDRED - percentile) / HUNDRED;
+        if (tailSamples < MIN_TAIL_COUNT - ROUNDING_TOLERANCE) {
+            return false;
+        }
+        final long episodes = episodesAbove(percentileNs(percentile));
+        return percentile < 90 || episodes < 0 || episodes >= MIN_TAIL_COUNT;
+    }
+
+    /** Returns the underlying histogram, for export in HdrHistogram's formats. The caller must not modify it. */
+    public Histogram histogram() {
+        return values;
+    }
+}

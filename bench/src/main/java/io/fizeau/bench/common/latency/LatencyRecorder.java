@@ -1,0 +1,231 @@
+package io.fizeau.bench.common.latency;
+
+import java.util.Arrays;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An allocation-free latency recorder. It maintains a histogram with three significant digits and, optionally, the
+ * upcrossing counts from which {@link LatencyDistribution} derives episodes.
+ *
+ * <p>Not thread-safe. One thread records, and its last write must happen-before another thread drains the recorder.
+ */
+public final class LatencyRecorder {
+    /** The highest trackable latency, one hour. Larger values are clamped to it. */
+    public static final long MAX_LATENCY_NS = 3_600_000_000_000L;
+
+    /** The precision of the histogram, which corresponds to 0.1%. */
+    public static final int SIGNIFICANT_DIGITS = 3;
+
+    private final LatencyCounts values = new LatencyCounts(MAX_LATENCY_NS);
+    private final @Nullable LatencyCounts risesFrom;
+    private final @Nullable LatencyCounts risesTo;
+    private int previousIndex;
+    private int slowestIndex; // used by recordConcurrent, as is the next field
+    private long slowestReceivedNs = Long.MIN_VALUE;
+
+    private LatencyRecorder(final boolean countsEpisodes) {
+        this.risesFrom = countsEpisodes ? new LatencyCounts(MAX_LATENCY_NS) : null;
+        this.risesTo = countsEpisodes ? new LatencyCounts(MAX_LATENCY_NS) : null;
+    }
+
+    /** Returns a new recorder that also counts episodes. */
+    public static LatencyRecorder withEpisodes() {
+        return new LatencyRecorder(true);
+    }
+
+    /** Returns a new recorder that does not count episodes, which is cheaper per value. */
+    public static LatencyRecorder withoutEpisodes() {
+        return new LatencyRecorder(false);
+    }
+
+    /** Records one value, clamped to the range from 0 to {@link #MAX_LATENCY_NS}. Hot path. */
+    public void record(final long valueNs) {
+        final int index = index(valueNs);
+        record(index, previousIndex);
+        previousIndex = index;
+    }
+
+    /**
+     * Records a message from one of several connections, whose responses interleave arbitrarily. Hot path.
+     *
+     * <p>A stall that delays all connections counts as one episode. If the slowest earlier response arrived while this
+     * message was in flight, this message starts no episode at thresholds which that response already exceeded.
+     *
+     * @param intendedSendNs the intended send time.
+     * @param nowNs the time at which the response arrived.
+     */
+    public void recordConcurrent(final long intendedSendNs, final long nowNs) {
+        final int index = index(nowNs - intendedSendNs);
+        final int overlappingIndex = slowestReceivedNs >= intendedSendNs ? slowestIndex : 0;
+        record(index, Math.max(previousIndex, overlappingIndex));
+        previousIndex = index;
+        if (index >= overlappingIndex) {
+            slowestIndex = index;
+            slowestReceivedNs = nowNs;
+        }
+    }
+
+    private static int index(final long valueNs) {
+        return LatencyCounts.index(Math.max(0, Math.min(MAX_LATENCY_NS, valueNs)));
+    }
+
+    private void record(final int index, final int fromIndex) {
+        values.add(index, 1);
+        if (risesFrom != null && risesTo != null) {
+            // Use the sign bit instead of a branch, because the comparison is unpredictable.
+            final int rise = (fromIndex - index) >>> (Integer.SIZE - 1);
+            risesFrom.add(fromIndex, rise);
+            risesTo.add(index, rise);
+        }
+    }
+
+    /**
+     * Records messages that received no response, as samples censored at the deadline.
+     *
+     * @param count the number of missing messages, 0 or more.
+     * @param episodes the number of runs of consecutive missing messages, 0 or more. Each counts as an episode above
+     *     every threshold, because the true latency is unbounded.
+     * @param deadlineNs the response deadline, as a latency.
+     */
+    public void recordMissing(final long count, final long episodes, final long deadlineNs) {
+        if (count > 0) {
+            values.add(Math.min(MAX_LATENCY_NS, deadlineNs), count);
+        }
+        if (episodes > 0 && risesFrom != null && risesTo != null) {
+            risesFrom.add(0L, episodes);
+            risesTo.add(MAX_LATENCY_NS, episodes);
+        }
+    }
+
+    /** Returns a copy of the recorded distribution and resets the recorder. */
+    public LatencyDistribution drain() {
+        resetSequence();
+        return LatencyDistribution.of(
+                histogramOf(values),
+                risesFrom == null ? null : histogramOf(risesFrom),
+                risesTo == null ? null : histogramOf(risesTo));
+    }
+
+    /** Discards the recorded values. Unlike {@link #drain()}, it does not allocate. */
+    public void reset() {
+        resetSequence();
+        values.reset();
+        if (risesFrom != null && risesTo != null) {
+            risesFrom.reset();
+            risesTo.reset();
+        }
+    }
+
+    /**
+     * Returns the median of the values recorded since the previous call or reset, and keeps them. Only the first call
+     * allocates.
+     *
+     * @return nanoseconds, to one part in a thousand; NaN if there are no such values.
+     */
+    public double recentMedianNs() {
+        return values.recentMedian();
+    }
+
+    private void resetSequence() {
+        previousIndex = 0;
+        slowestIndex = 0;
+        slowestReceivedNs = Long.MIN_VALUE;
+    }
+
+    private static Histogram histogramOf(final LatencyCounts counts) {
+        final Histogram histogram = new Histogram(MAX_LATENCY_NS, SIGNIFICANT_DIGITS);
+        counts.drainTo(histogram);
+        return histogram;
+    }
+
+    /**
+     * A bare counts array with HdrHistogram's bucket layout for three significant digits. Recording is a shift and an
+     * increment, without the min, max and total that {@link Histogram#recordValue} maintains. {@link #drainTo} produces
+     * the same histogram as direct recording. Not thread-safe.
+     */
+    static final class LatencyCounts {
+        /** HdrHistogram uses 2048 sub-buckets for three significant digits. */
+        private static final int SUB_BUCKET_BITS = 11;
+
+        private static final int SUB_BUCKET_HALF_BITS = SUB_BUCKET_BITS - 1;
+        private static final long SUB_BUCKET_MASK = (1L << SUB_BUCKET_BITS) - 1;
+        private static final int LEADING_ZEROS_BASE = Long.SIZE - SUB_BUCKET_BITS;
+        private static final int SUB_BUCKET_HALF_COUNT = 1 << SUB_BUCKET_HALF_BITS;
+        private static final int SPILL_THRESHOLD = Integer.MAX_VALUE;
+
+        private final int[] counts;
+        private final Histogram spilled;
+        private int[] snapshotCounts = {}; // the counts at the last call of recentMedian
+
+        /** Creates counts for values from 0 to the given max. */
+        LatencyCounts(final long maxValue) {
+            this.counts = new int[index(maxValue) + 1];
+            this.spilled = new Histogram(LatencyRecorder.MAX_LATENCY_NS, LatencyRecorder.SIGNIFICANT_DIGITS);
+        }
+
+        /** Adds 0 or 1 to the count at an {@link #index}. */
+        void add(final int index, final int increment) {
+            counts[index] += increment;
+            if (counts[index] == SPILL_THRESHOLD) {
+                spill(index);
+            }
+        }
+
+        void add(final long value, final long count) {
+            spilled.recordValueWithCount(value, count);
+        }
+
+        /** Adds the counts to a histogram and resets them. */
+        void drainTo(final Histogram target) {
+            for (int index = 0; index < counts.length; index++) {
+                if (counts[index] > 0) {
+                    spill(index);
+                }
+            }
+            target.add(spilled);
+            spilled.reset();
+            Arrays.fill(snapshotCounts, 0);
+        }
+
+        double recentMedian() {
+            if (snapshotCounts.length == 0) {
+                snapshotCounts = new int[counts.length];
+            }
+            long total = 0;
+            for (int index = 0; index < counts.length; index++) {
+                total += counts[index] - snapshotCounts[index];
+            }
+            int index = -1;
+            for (long seen = 0; 2 * seen < total; seen += counts[index] - snapshotCounts[index]) {
+                index++;
+            }
+            System.arraycopy(counts, 0, snapshotCounts, 0, counts.length);
+            return total > 0 ? value(index) : Double.NaN;
+        }
+
+        /** Discards the counts without allocating. */
+        void reset() {
+            Arrays.fill(counts, 0);
+            Arrays.fill(snapshotCounts, 0);
+            spilled.reset();
+        }
+
+        private void spill(final int index) {
+            spilled.recordValueWithCount(value(index), counts[index]);
+            counts[index] = 0;
+        }
+
+        /** Returns the counts index of a value. The mapping is monotonic. */
+        static int index(final long value) {
+            final int bucket = LEADING_ZEROS_BASE - Long.numberOfLeadingZeros(value | SUB_BUCKET_MASK);
+            return (bucket << SUB_BUCKET_HALF_BITS) + (int) (value >>> bucket);
+        }
+
+        /** Returns the lowest value that maps to an index. */
+        private static long value(final int index) {
+            final int bucket = Math.max(0, (index >> SUB_BUCKET_HALF_BITS) - 1);
+            return (long) (index - (bucket * SUB_BUCKET_HALF_COUNT)) << bucket;
+        }
+    }
+}

@@ -1,0 +1,9 @@
+package io.fizeau.bench.common.latency;
+
+/**
+ * One retained message.
+ *
+ * @param latencyNs the latency, measured from the intended send time.
+ * @param intendedSendNs the intended send time on the recording clock.
+ */
+public record SlowMessage(long latencyNs, long intendedSendNs) {}

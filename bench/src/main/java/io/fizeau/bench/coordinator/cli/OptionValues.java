@@ -1,0 +1,45 @@
+package io.fizeau.bench.coordinator.cli;
+
+import io.fizeau.core.error.TransportException;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses the percentages and durations of options. */
+final class OptionValues {
+    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3})?)%");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,9})(s|m|h)");
+
+    private OptionValues() {}
+
+    /** Returns 0.03 for {@code 3%}; the limits are in percent. */
+    static double parseFraction(final String option, final String text, final double min, final double max) {
+        final Matcher matcher = PERCENT.matcher(text);
+        if (matcher.matches()) {
+            final double percent = Double.parseDouble(matcher.group(1));
+            if (percent >= min && percent <= max) {
+                return percent / 100;
+            }
+        }
+        throw TransportException.badRequest(
+                option + ' ' + text + " is not allowed: it takes " + min + "% to " + max + "%, such as 3%");
+    }
+
+    /** Parses a duration such as {@code 10m}. */
+    static Duration parseDuration(final String option, final String text, final Duration max) {
+        final Matcher matcher = TIME.matcher(text);
+        if (matcher.matches()) {
+            final long number = Long.parseLong(matcher.group(1));
+            final Duration duration = switch (matcher.group(2)) {
+                case "s" -> Duration.ofSeconds(number);
+                case "m" -> Duration.ofMinutes(number);
+                default -> Duration.ofHours(number);
+            };
+            if (!duration.isZero() && duration.compareTo(max) <= 0) {
+                return duration;
+            }
+        }
+        throw TransportException.badRequest(option + ' ' + text
+                + " is not allowed: it takes a time such as 90s, 10m or 2h, up to " + max.toHours() + "h");
+    }
+}

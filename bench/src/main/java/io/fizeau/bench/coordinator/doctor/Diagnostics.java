@@ -1,0 +1,230 @@
+package io.fizeau.bench.coordinator.doctor;
+
+import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.noise.ClockProbe;
+import io.fizeau.bench.common.noise.HiccupProbe;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.LinkSpeed;
+import io.fizeau.transports.link.Links;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * The checks of the doctor command. They evaluate the host manifest and run short busy-spin probes.
+ *
+ * @param host the host manifest.
+ * @param files the system files of the host.
+ */
+public record Diagnostics(Map<String, String> host, HostFiles files) {
+    private static final Duration HICCUP_PROBE_DURATION = Duration.ofMillis(1_500);
+    private static final double NS_PER_MS = 1e6;
+    private static final Duration LOAD_PROBE_DURATION = Duration.ofMillis(500);
+    /**
+     * The fraction of CPU time that other processes may take on an idle host. Some systems count CPU time in 10 ms
+     * ticks.
+     */
+    private static final double IDLE_THRESHOLD = 0.05;
+
+    /**
+     * Returns a one-line summary of the current CPU contention. Spins up to two threads, as client and server will, for
+     * half a second.
+     */
+    public static String loadSummary() {
+        if (!(ManagementFactory.getOperatingSystemMXBean()
+                instanceof com.sun.management.OperatingSystemMXBean system)) {
+            return loadSummary(Double.NaN);
+        }
+        final int threadCount = Math.min(2, Runtime.getRuntime().availableProcessors());
+        final long startedNs = System.nanoTime();
+        // Includes the CPU time of the JIT compiler threads.
+        final long beforeNs = system.getProcessCpuTime();
+        IntStream.range(0, threadCount)
+                .mapToObj(thread -> CompletableFuture.runAsync(() -> HiccupProbe.run(LOAD_PROBE_DURATION)))
+                .toList()
+                .forEach(CompletableFuture::join);
+        final long processCpuNs = system.getProcessCpuTime() - beforeNs;
+        return loadSummary(1 - (double) processCpuNs / (threadCount * (System.nanoTime() - startedNs)));
+    }
+
+    static String loadSummary(final double unavailableCpuFraction) {
+        if (Double.isNaN(unavailableCpuFraction)) {
+            return "Machine: load unknown.";
+        }
+        if (unavailableCpuFraction < IDLE_THRESHOLD) {
+            return "Machine: idle.";
+        }
+        return String.format(
+                Locale.ROOT,
+                "Machine: other processes take %.0f %% of the CPU time that client and server need. Raw latencies and"
+                        + " throughput include the resulting stalls.",
+                unavailableCpuFraction * 100);
+    }
+
+    /** Returns the diagnostics for this host. */
+    public static Diagnostics ofThisHost() {
+        return new Diagnostics(HostManifest.read(), HostFiles.ofThisHost());
+    }
+
+    /**
+     * Runs all checks. One thread spins for under two seconds, then two threads probe the links for about as long.
+     *
+     * @return the findings, grouped by subject.
+     */
+    public List<DiagnosticFinding> findings() {
+        final HostDiagnostics manifest = new HostDiagnostics(host);
+        final List<DiagnosticFinding> findings = new ArrayList<>(manifest.cpus());
+        findings.addAll(manifest.load());
+        findings.addAll(probeFindings());
+        findings.addAll(manifest.memory());
+        findings.addAll(manifest.network());
+        findings.addAll(manifest.tools());
+        findings.addAll(TransportDiagnostics.findings());
+        findings.addAll(LinkDiagnostics.findings());
+        return findings;
+    }
+
+    private List<DiagnosticFinding> probeFindings() {
+        final ClockProbe clock = ClockProbe.run();
+        final CpuTime before = CpuTime.parse(files.text("/proc/stat"));
+        final HiccupProbe hiccup = HiccupProbe.run(HICCUP_PROBE_DURATION);
+        final double steal = CpuTime.parse(files.text("/proc/stat")).stealFractionSince(before);
+        return List.of(clockFinding(clock), hiccupFinding(hiccup), stealFinding(steal));
+    }
+
+    private DiagnosticFinding clockFinding(final ClockProbe clock) {
+        final String source = host.getOrDefault("clockSource", HostFiles.UNAVAILABLE + "not read");
+        final String text = String.format(
+                Locale.ROOT, "%s, %.0f ns per read, resolution %.0f ns", source, clock.costNs(), clock.tickNs());
+        return clock.costNs() > 1_000
+                ? DiagnosticFinding.bad(
+                        "clock",
+                        text,
+                        "a clock read takes longer than some transports: boot with clocksource=tsc, or use another host")
+                : DiagnosticFinding.warnIf(
+                        clock.costNs() > 100, "clock", text, "a read of the tsc clock source takes about 20 ns");
+    }
+
+    private static DiagnosticFinding hiccupFinding(final HiccupProbe hiccup) {
+        final String text = String.format(
+                Locale.ROOT,
+                "max %.2f ms, %.2f %% of the time stalled, on a thread that only reads the clock",
+                hiccup.maxGapNs() / NS_PER_MS,
+                hiccup.stalledFraction() * 100);
+        return hiccup.stalledFraction() > 0.2
+                ? DiagnosticFinding.bad(
+                        "hiccups", text, "other processes use these CPUs: stop them, or use another host")
+                : DiagnosticFinding.warnIf(
+                        hiccup.stalledFraction() > 0.01 || hiccup.maxGapNs() > 5_000_000,
+                        "hiccups",
+                        text,
+                        "host stalls dominate p99 and higher percentiles: stop other processes");
+    }
+
+    private static DiagnosticFinding stealFinding(final double fraction) {
+        return Double.isNaN(fraction)
+                ? DiagnosticFinding.ok("steal", "unknown")
+                : DiagnosticFinding.warnIf(
+                        fraction > 0.02,
+                        "steal",
+                        String.format(Locale.ROOT, "%.1f %% of CPU time went to other guests", fraction * 100),
+                        "the host is shared: use dedicated CPUs, or run more rounds");
+    }
+
+    /**
+     * The CPU counters in the first line of /proc/stat; see proc(5).
+     *
+     * @param total the sum of all ticks; 0 if the file cannot be read.
+     * @param steal the ticks that the hypervisor gave to other guests.
+     */
+    record CpuTime(long total, long steal) {
+        private static final int STEAL_INDEX = 8;
+        /** user, nice, system, idle, iowait, irq, softirq, steal; guest time is part of user. */
+        private static final int FIELD_COUNT = 8;
+
+        static CpuTime parse(final String stat) {
+            final String[] fields =
+                    stat.lines().findFirst().orElse("").toLowerCase(Locale.ROOT).split("\\s+", -1);
+            if (fields.length <= STEAL_INDEX || !fields[0].equals("cpu")) {
+                return new CpuTime(0, 0);
+            }
+            long total = 0;
+            for (int i = 1; i <= FIELD_COUNT; i++) {
+                total += Long.parseLong(fields[i]);
+            }
+            return new CpuTime(total, Long.parseLong(fields[STEAL_INDEX]));
+        }
+
+        double stealFractionSince(final CpuTime before) {
+            final long ticks = total - before.total;
+            return ticks <= 0 ? Double.NaN : (double) (steal - before.steal) / ticks;
+        }
+    }
+
+    /**
+     * Checks of which network emulators are available, and of the speed of those that forward packets in user space.
+     */
+    static final class LinkDiagnostics {
+        private static final Map<String, Long> MIN_PACKETS_PER_SECOND = Map.of("tun", 100_000L, "udp-proxy", 50_000L);
+        private static final long MAX_OVERHEAD_NS = 20_000;
+
+        private LinkDiagnostics() {}
+
+        static List<DiagnosticFinding> findings() {
+            return findings(Links.all(), LinkProbe::run);
+        }
+
+        static List<DiagnosticFinding> findings(final List<LinkKind> kinds, final Function<LinkKind, LinkSpeed> probe) {
+            return kinds.stream().map(kind -> check(kind, probe)).toList();
+        }
+
+        private static DiagnosticFinding check(final LinkKind kind, final Function<LinkKind, LinkSpeed> probe) {
+            final Availability availability = kind.availability();
+            if (!availability.isAvailable()) {
+                return DiagnosticFinding.ok(subject(kind), "unavailable: " + availability.reason());
+            }
+            if (!kind.hasUserSpaceRelay()) {
+                return DiagnosticFinding.ok(subject(kind), "available: " + kind.description());
+            }
+            try {
+                return evaluate(kind, probe.apply(kind));
+            } catch (final TransportException e) {
+                return DiagnosticFinding.warn(
+                        subject(kind), "available, but the probe failed", String.valueOf(e.getMessage()));
+            }
+        }
+
+        private static DiagnosticFinding evaluate(final LinkKind kind, final LinkSpeed speed) {
+            final String text = String.format(
+                    Locale.ROOT,
+                    "%,d packets/s, adds %.1f us to a round trip; %s",
+                    speed.packetsPerSecond(),
+                    speed.addedRoundTripNs() / 1e3,
+                    kind.description());
+            if (speed.packetsPerSecond() < MIN_PACKETS_PER_SECOND.getOrDefault(kind.name(), 0L)) {
+                return DiagnosticFinding.warn(
+                        subject(kind),
+                        text,
+                        "stay well below this rate, because unintended packet loss invalidates a run");
+            }
+            return DiagnosticFinding.warnIf(
+                    speed.addedRoundTripNs() > MAX_OVERHEAD_NS,
+                    subject(kind),
+                    text,
+                    "use delays much larger than this overhead, and stop other processes");
+        }
+
+        private static String subject(final LinkKind kind) {
+            return "link " + kind.name();
+        }
+    }
+}

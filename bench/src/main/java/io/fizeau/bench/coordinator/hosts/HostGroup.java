@@ -1,0 +1,431 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.ControlCharacters;
+import io.fizeau.results.file.ScratchDirectory;
+import io.fizeau.transports.keys.KeyDirectoryGenerator;
+import io.fizeau.transports.link.Blackout;
+import io.fizeau.transports.link.HeartbeatInputStream;
+import io.fizeau.transports.link.JvmCommand;
+import io.fizeau.transports.link.LaunchRequest;
+import io.fizeau.transports.link.LaunchRole;
+import io.fizeau.transports.link.Link;
+import io.fizeau.transports.link.LinkControlServer;
+import io.fizeau.transports.link.LinkReport;
+import io.fizeau.transports.link.TcpRoute;
+import io.fizeau.transports.link.impair.Impairment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The hosts of a run. The network between them is exposed as a {@link Link}, from which forks request addresses and
+ * remote processes. Only the coordinator's host therefore needs to log in to the others. Thread-safe.
+ */
+final class HostGroup implements ClientFiles, AutoCloseable {
+    /** More than the nodes of the largest cluster, so that processes that are still exiting do not block a trial. */
+    private static final int MAX_PROCESSES_PER_HOST = 16;
+
+    private static final Pattern IP_ADDRESS =
+            Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f]{1,4}(:[0-9a-f]{1,4}){7}(%[\\w.-]+)?");
+
+    static final String KEYS_DIRECTORY = "keys";
+
+    private final HostsRequest request;
+    private final Path scratchDirectory;
+    private final List<HostShell> hosts = new ArrayList<>();
+    private final List<PreparedHost> preparedHosts = Collections.synchronizedList(new ArrayList<>());
+    private final List<LinkControlServer> controls = Collections.synchronizedList(new ArrayList<>());
+    private final List<HostRuntime> runtimes;
+    private final LaunchPlan plan;
+
+    /** The target host of each started process. Guarded by this. */
+    private final Map<Process, PreparedHost> processes = new HashMap<>();
+
+    /** Guarded by this. */
+    private final Set<PreparedHost> hostsWithLogs = new HashSet<>();
+
+    /**
+     * Connects to all hosts, installs Fizeau, the request's files and new keys, and checks that each JVM starts.
+     *
+     * @throws TransportException if a host cannot take part. The message is one line that names the host.
+     */
+    HostGroup(final HostsRequest request, final LaunchSettings settings) {
+        this.request = request;
+        final List<String> names = request.hosts();
+        final RemoteLauncher via = request.usesSlurm() ? RemoteLauncher.SRUN : RemoteLauncher.SSH;
+        try {
+            this.scratchDirectory = ScratchDirectory.create("fizeau");
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        try {
+            final Path home = settings.home();
+            final RemoteInstallation installation = new RemoteInstallation(home, scratchDirectory.resolve("archive"));
+            final boolean isInteractive = settings.terminal().isInteractive();
+            for (final String name : names) {
+                final Path directory = Files.createDirectory(scratchDirectory.resolve(Integer.toString(hosts.size())));
+                hosts.add(new HostShell(name.split("=", 2)[0], via, directory, isInteractive));
+            }
+            final List<PreparedHost> remoteHosts = IntStream.range(0, names.size())
+                    .parallel()
+                    .filter(i -> !hosts.get(i).isLocal())
+                    .mapToObj(i -> prepare(hosts.get(i), address(names.get(i)), installation))
+                    .toList();
+            IntStream.range(0, names.size())
+                    .forEach(i -> preparedHosts.add(remoteHosts.stream()
+                            .filter(remote -> remote.host() == hosts.get(i))
+                            .findFirst()
+                            .orElseGet(() -> prepareLocal(hosts.get(i), address(names.get(i)), home, remoteHosts))));
+            this.runtimes = preparedHosts.parallelStream().map(this::runtime).toList();
+            requireSameJdks();
+            this.plan = new LaunchPlan(
+                    request.transports(),
+                    request.jvms(),
+                    preparedHosts.stream().map(PreparedHost::address).toList());
+            if (!request.transports().isEmpty()) {
+                installFiles();
+                openControlSockets();
+            }
+        } catch (final IOException e) {
+            close();
+            throw new UncheckedIOException(e);
+        } catch (final RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static String address(final String hostSpec) {
+        return hostSpec.indexOf('=') < 0 ? "" : hostSpec.substring(hostSpec.indexOf('=') + 1);
+    }
+
+    private static PreparedHost prepare(
+            final HostShell host, final String address, final RemoteInstallation installation) {
+        final String home = installation.install(host);
+        final String loginAddress = host.isSsh()
+                ? ControlCharacters.escape(
+                        host.query("set -- $SSH_CONNECTION; echo \"${3:-}\"").strip())
+                : Slurm.address(host.name());
+        return withManifest(host, home, address.isEmpty() ? loginAddress : address);
+    }
+
+    /** Prepares the local host. Its default address is the source address of the route to the first remote host. */
+    private PreparedHost prepareLocal(
+            final HostShell host, final String address, final Path home, final List<PreparedHost> remoteHosts) {
+        String localAddress = address;
+        if (address.isEmpty() && !remoteHosts.isEmpty()) {
+            try (DatagramSocket socket = new DatagramSocket()) {
+                // Sends nothing.
+                socket.connect(new InetSocketAddress(remoteHosts.get(0).address(), 1));
+                localAddress = socket.getLocalAddress().getHostAddress();
+            } catch (final SocketException e) {
+                throw TransportException.badRequest(
+                        "no route to " + remoteHosts.get(0).address() + ": " + e.getMessage(), e);
+            }
+        }
+        return withManifest(host, home.toString(), localAddress);
+    }
+
+    private static PreparedHost withManifest(final HostShell host, final String home, final String address) {
+        final PreparedHost incomplete = new PreparedHost(host, home, address, "");
+        final String manifest = checkedManifest(
+                host.name(),
+                host.query(incomplete.launcher(
+                        List.of("java", RemoteManifest.class.getName(), host.name(), address, host.resolvedName()))));
+        return new PreparedHost(host, home, RemoteManifest.valueAt(manifest, "/address"), manifest);
+    }
+
+    /** Finds the manifest in the output of a host's JVM, validates it and returns it as one line. */
+    static String checkedManifest(final String name, final String output) {
+        final String error = "on " + name + ": invalid host manifest; check the Java installation there";
+        try {
+            final JsonNode manifest = new ObjectMapper()
+                    .readTree(output.lines()
+                            .filter(line -> line.startsWith("{"))
+                            .findFirst()
+                            .orElse("{}"));
+            if (!manifest.path("name").asText().equals(name)
+                    || !IP_ADDRESS.matcher(manifest.path("address").asText()).matches()) {
+                throw TransportException.badRequest(error);
+            }
+            return manifest.toString();
+        } catch (final IOException e) {
+            throw TransportException.badRequest(error, e);
+        }
+    }
+
+    /** Only the client and the server send requests. Each has its own socket, which identifies the sender. */
+    private void openControlSockets() {
+        for (int i = 0; i <= LaunchPlan.SERVER; i++) {
+            controls.add(LinkControlServer.serve(
+                    new HostLink(i), error -> System.err.println(TransportException.messageOf(error))));
+            if (hosts.get(i).isSsh()) {
+                hosts.get(i).forward(socket(i), controls.get(i).path());
+            }
+        }
+    }
+
+    private HostRuntime runtime(final PreparedHost target) {
+        final HostShell host = target.host();
+        final List<String> files = new ArrayList<>();
+        request.files().forEach(file -> files.add(path(host, file).toString()));
+        if (host.isLocal()) {
+            // The class path of a fork names the jar with or without symbolic links resolved.
+            files.add(RemoteInstallation.localJar(Path.of(target.home())).toString());
+            files.add(LaunchSettings.codeLocation(HostGroup.class).toString());
+        } else {
+            files.addAll(Collections.nCopies(2, target.home() + '/' + RemoteInstallation.JAR));
+        }
+        final String defaultJava = RemoteManifest.valueAt(target.manifest(), "/jvm/executable");
+        return new HostRuntime(
+                request.jvms().stream()
+                        .map(jvm -> RemoteJdk.probe(host, jvm, defaultJava))
+                        .toList(),
+                files);
+    }
+
+    private void requireSameJdks() {
+        for (int jvm = 0; jvm < request.jvms().size() && !request.transports().isEmpty(); jvm++) {
+            final RemoteJdk client = runtimes.get(LaunchPlan.CLIENT).jdks().get(jvm);
+            for (int host = LaunchPlan.SERVER; host < hosts.size(); host++) {
+                final RemoteJdk server = runtimes.get(host).jdks().get(jvm);
+                if (!server.feature().equals(client.feature())) {
+                    throw TransportException.badRequest(hosts.get(LaunchPlan.CLIENT)
+                                    .name() + " has JDK "
+                            + client.version() + " and " + hosts.get(host).name() + " has JDK " + server.version()
+                            + ": install one release at the same path on all hosts, and select it with --java PATH");
+                }
+            }
+        }
+    }
+
+    /** Sends the files, and keys that exist for this run only, to the standard input of tar on each host. */
+    private void installFiles() throws IOException {
+        final Path keys = Files.createDirectory(scratchDirectory.resolve("run-keys"));
+        KeyDirectoryGenerator.generateIfAbsent(keys.resolve(KEYS_DIRECTORY));
+        final Path files = Files.createDirectory(scratchDirectory.resolve("run-files"));
+        for (final Path file : request.files()) {
+            Files.createSymbolicLink(files.resolve(installedName(file)), file);
+        }
+        hosts.parallelStream().forEach(host -> {
+            extract(host, keys);
+            if (!host.isLocal() && !request.files().isEmpty()) {
+                extract(host, files);
+            }
+        });
+    }
+
+    private static void extract(final HostShell host, final Path directory) {
+        // The archive contains ".", whose mode must not replace that of the host's directory.
+        final String target = HostShell.quoted(host.workDirectory());
+        host.send(directory, "umask 077 && tar -xof - --no-same-permissions -C " + target + " && chmod 700 " + target);
+    }
+
+    /** The index keeps files with equal names apart, such as the classes of two projects. */
+    private String installedName(final Path file) {
+        final int index = request.files().indexOf(file);
+        if (index < 0) {
+            throw new IllegalArgumentException(file + " is not a file of the request");
+        }
+        return index + "-" + file.getFileName();
+    }
+
+    private Path path(final HostShell host, final Path file) {
+        final String name = installedName(file);
+        return host.isLocal() ? file : Path.of(host.workDirectory(), name);
+    }
+
+    @Override
+    public Path path(final Path local) {
+        return path(client().host(), local.toAbsolutePath().normalize());
+    }
+
+    @Override
+    public Path write(final String name, final String text) {
+        try {
+            final Path staging = Files.createTempDirectory(scratchDirectory, "text");
+            Files.writeString(staging.resolve(name), text);
+            extract(client().host(), staging);
+        } catch (final IOException e) {
+            throw TransportException.badRequest(
+                    "cannot write " + name + " in " + scratchDirectory + ": " + e.getMessage(), e);
+        }
+        return Path.of(client().host().workDirectory(), name);
+    }
+
+    PreparedHost client() {
+        return preparedHosts.get(0);
+    }
+
+    List<PreparedHost> all() {
+        return List.copyOf(preparedHosts);
+    }
+
+    /** Returns the path of the control socket on the client's or the server's host. */
+    String socket(final int host) {
+        return hosts.get(host).isLocal()
+                ? controls.get(host).path().toString()
+                : hosts.get(host).workDirectory() + "/link";
+    }
+
+    List<String> manifests() {
+        return preparedHosts.stream().map(PreparedHost::manifest).toList();
+    }
+
+    private synchronized Process launch(final int requester, final LaunchRequest launch) {
+        final List<String> arguments = plan.arguments(
+                requester, launch, host -> preparedHosts.get(host).logs());
+        final PreparedHost target = preparedHosts.get(launch.host());
+        final JvmCommand jvm = runtimes.get(requester).translate(launch.jvm(), runtimes.get(launch.host()));
+        processes.keySet().removeIf(process -> !process.isAlive());
+        if (Collections.frequency(processes.values(), target) >= MAX_PROCESSES_PER_HOST) {
+            throw TransportException.badRequest("the limit of " + MAX_PROCESSES_PER_HOST + " processes on "
+                    + target.host().name() + " is reached");
+        }
+        if (processes.isEmpty()) {
+            deleteLogs();
+        }
+        final List<String> launcherArguments =
+                new ArrayList<>(List.of("java", "-D" + HeartbeatInputStream.PROPERTY + "=true"));
+        if (launch.host() == LaunchPlan.SERVER
+                && (target.host().isSsh() || target.host().isLocal())) {
+            launcherArguments.add("-D" + LinkControlServer.PROPERTY + '=' + socket(LaunchPlan.SERVER));
+        }
+        launcherArguments.addAll(jvm.arguments());
+        launcherArguments.addAll(arguments);
+        String script =
+                "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; " + target.launcher(launcherArguments);
+        if (launch.role() == LaunchRole.CLUSTER_NODE) {
+            if (!target.host().isSsh() && !target.host().isLocal()) {
+                throw TransportException.badRequest("cluster nodes on separate hosts require --via ssh");
+            }
+            hostsWithLogs.add(target);
+            script = "mkdir -p " + HostShell.quoted(target.logs()) + " || exit; " + script;
+        }
+        try {
+            final Process process = new ProcessBuilder(target.host().command(script))
+                    .redirectErrorStream(true)
+                    .start();
+            processes.put(process, target);
+            return process;
+        } catch (final IOException e) {
+            throw new TransportException(
+                    NextStep.FAIL_RUN,
+                    "cannot start a process on " + target.host().name() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Deletes the consensus logs of finished trials, which would otherwise fill the disk during a long run. */
+    private void deleteLogs() {
+        for (final PreparedHost target : List.copyOf(hostsWithLogs)) {
+            hostsWithLogs.remove(target);
+            target.host().query("rm -rf " + HostShell.quoted(target.logs()));
+        }
+    }
+
+    /** The link that serves the requests of one host. */
+    private final class HostLink implements Link {
+        private static final int MAX_NODES = 64;
+
+        private final int requester;
+
+        HostLink(final int requester) {
+            this.requester = requester;
+        }
+
+        @Override
+        public List<String> hosts() {
+            return manifests();
+        }
+
+        @Override
+        public Process start(final LaunchRequest launch) {
+            return launch(requester, launch);
+        }
+
+        @Override
+        public String serverBindAddress() {
+            return plan.bindAddress(LaunchPlan.SERVER);
+        }
+
+        @Override
+        public Address routeTo(final Address listening) {
+            return plan.checkedAddress(listening);
+        }
+
+        @Override
+        public List<List<String>> nodeAddresses(final int count) {
+            if (count > MAX_NODES) {
+                throw TransportException.badRequest(count + " nodes exceed the limit of " + MAX_NODES);
+            }
+            final List<String> addresses = IntStream.range(0, count)
+                    .mapToObj(node -> preparedHosts
+                            .get(1 + node % (preparedHosts.size() - 1))
+                            .address())
+                    .toList();
+            return Collections.nCopies(count, addresses);
+        }
+
+        @Override
+        public void apply(final Impairment impairment) {
+            throw emulationUnsupported();
+        }
+
+        @Override
+        public void configureTcp(final TcpRoute route) {
+            throw emulationUnsupported();
+        }
+
+        @Override
+        public LinkReport report() {
+            throw emulationUnsupported();
+        }
+
+        @Override
+        public Blackout blackout(final Duration duration) {
+            throw emulationUnsupported();
+        }
+
+        @Override
+        public void close() {
+            // HostGroup owns the connections.
+        }
+    }
+
+    private static TransportException emulationUnsupported() {
+        return TransportException.badRequest("network emulation is available only on a single host");
+    }
+
+    @Override
+    public void close() {
+        controls.forEach(LinkControlServer::close);
+        hosts.forEach(HostShell::close);
+        try {
+            ScratchDirectory.delete(scratchDirectory);
+        } catch (final IOException e) {
+            System.err.println("Cannot delete " + scratchDirectory);
+        }
+    }
+}

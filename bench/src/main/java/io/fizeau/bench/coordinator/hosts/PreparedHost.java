@@ -1,0 +1,25 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import io.fizeau.transports.keys.KeyDirectory;
+import java.util.List;
+
+/**
+ * A host on which Fizeau is installed.
+ *
+ * @param host the shell on the host.
+ * @param home the installation directory.
+ * @param address the address at which the other hosts reach it.
+ * @param manifest the host manifest, as one line of JSON.
+ */
+record PreparedHost(HostShell host, String home, String address, String manifest) {
+    /** Returns a script that runs the launcher on the host. */
+    String launcher(final List<String> arguments) {
+        return "export " + KeyDirectory.ENVIRONMENT_VARIABLE + '='
+                + HostShell.quoted(host.workDirectory() + '/' + HostGroup.KEYS_DIRECTORY) + "; exec "
+                + HostShell.quoted(home + "/fizeau") + ' ' + HostShell.quoted(arguments);
+    }
+
+    String logs() {
+        return host.workDirectory() + "/logs";
+    }
+}

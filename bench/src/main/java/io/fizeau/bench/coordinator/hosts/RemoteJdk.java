@@ -1,0 +1,49 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import io.fizeau.core.error.TransportException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A JDK that starts on a host.
+ *
+ * @param isNamed whether the user selected it by path.
+ * @param home its {@code java.home}.
+ * @param version its {@code java.version}.
+ */
+record RemoteJdk(boolean isNamed, String home, String version) {
+    /** Prints the system properties, or the first two lines of the error as one line. */
+    private static final String PROBE = """
+                java=$1; shift
+                [ ! -d "$java" ] || java=$java/bin/java
+                command -v "$java" >/dev/null || { echo "$java not found: install the JDK at this path" >&2; exit 1; }
+                output=$("$java" "$@" -XshowSettings:properties -version 2>&1 </dev/null) || {
+                    echo "$java $* does not start:" "$(printf '%s\\n' "$output" | grep -v 'Picked up' | head -n 2 | tr '\\n' ' ')" >&2
+                    exit 1
+                }
+                printf '%s\\n' "$output"
+                """;
+
+    /** Starts a JVM on a host, or throws a one-line {@link TransportException}. */
+    static RemoteJdk probe(final HostShell host, final RequestedJvm jvm, final String defaultJava) {
+        final String java = jvm.java().isEmpty() ? defaultJava : jvm.java();
+        final String output =
+                host.query("set -- " + HostShell.quoted(java) + ' ' + HostShell.quoted(jvm.options()) + '\n' + PROBE);
+        return new RemoteJdk(
+                !jvm.java().isEmpty(), property(host, output, "java.home"), property(host, output, "java.version"));
+    }
+
+    private static String property(final HostShell host, final String output, final String name) {
+        final Matcher line = Pattern.compile("(?m)^ +" + Pattern.quote(name) + " = (\\P{Cc}+)$")
+                .matcher(output);
+        if (!line.find()) {
+            throw TransportException.badRequest("on " + host.name() + ": the JVM does not report " + name);
+        }
+        return line.group(1);
+    }
+
+    /** Returns the feature release, such as 17. */
+    String feature() {
+        return version.split("\\D", 2)[0];
+    }
+}

@@ -1,0 +1,178 @@
+package io.fizeau.bench.coordinator.link;
+
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.bench.fork.counters.WireProtocol;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.random.SplitMix64;
+import io.fizeau.transports.link.Link;
+import io.fizeau.transports.link.LinkControlServer;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.LinkSpeed;
+import io.fizeau.transports.link.TcpRoute;
+import io.fizeau.transports.link.impair.Impairment;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.agrona.ErrorHandler;
+
+/**
+ * The emulated link of a run. It lives in the coordinator's JVM, which is otherwise idle while forks measure. The
+ * impairment is reset for each fork, with a seed derived from the configured seed and the round. All transports of a
+ * round thus see the same loss schedule, and no result depends on a single schedule. Used by one thread.
+ */
+public final class EmulatedRunLink implements RunLink {
+    private final LinkRequirements requirements;
+    private final String name;
+    private final Link link;
+    private final LinkControlServer control;
+    private final OptionalLong packetsPerSecond;
+    private boolean isConfigured; // Whether the link is configured for the current fork.
+
+    /**
+     * Takes ownership of a link.
+     *
+     * @param link an open link. The caller must still close it if this constructor throws.
+     * @param errorHandler receives the errors that occur while serving requests from forks.
+     * @throws TransportException if a row's offered rate exceeds the capacity of the link.
+     */
+    public EmulatedRunLink(
+            final LinkRequirements requirements,
+            final LinkKind kind,
+            final Link link,
+            final ErrorHandler errorHandler) {
+        this.requirements = requirements;
+        this.link = link;
+        this.name = kind.name();
+        // Detects an unsupported congestion control algorithm before any measurement.
+        requirements.rows().stream()
+                .filter(requirements::usesLink)
+                .map(row -> route(requirements.trialImpairment(row)))
+                .distinct()
+                .forEach(link::configureTcp);
+        this.packetsPerSecond = LinkCapacity.check(
+                kind,
+                link,
+                requirements.rows().stream().filter(requirements::usesLink).toList());
+        this.control = LinkControlServer.serve(link, errorHandler);
+    }
+
+    /**
+     * Derives the seed of a round. Seeds of different rounds are uncorrelated, and even the first differs from
+     * {@code seed}.
+     *
+     * @param seed the seed of the impairment.
+     * @param round the zero-based round.
+     */
+    static long roundSeed(final long seed, final int round) {
+        return SplitMix64.mix(SplitMix64.mix(seed) + round);
+    }
+
+    @Override
+    public List<String> jvmArguments(final PlannedRow row) {
+        if (!requirements.usesLink(row)) {
+            return List.of();
+        }
+        return List.of("-D" + LinkControlServer.PROPERTY + '=' + control.path());
+    }
+
+    @Override
+    public void beforeFork(final PlannedRow row, final int round) {
+        final TrialImpairment trialImpairment = requirements.trialImpairment(row);
+        final Impairment impairment = trialImpairment.impairment();
+        isConfigured = false;
+        if (!requirements.usesLink(row)) {
+            return;
+        }
+        link.configureTcp(route(trialImpairment));
+        link.apply(impairment.isNone() ? impairment : impairment.withSeed(roundSeed(impairment.seed(), round)));
+        isConfigured = true;
+    }
+
+    @Override
+    public Map<String, String> afterFork() {
+        if (!isConfigured) {
+            return Map.of();
+        }
+        isConfigured = false;
+        final Map<String, String> notes = new LinkedHashMap<>();
+        packetsPerSecond.ifPresent(speed -> notes.put("link.packetsPerSecond", Long.toString(speed)));
+        try {
+            notes.putAll(link.report().notes());
+        } catch (final TransportException e) {
+            // Keeps the measurement, and marks it.
+            notes.put("link", name);
+            notes.put("link.verdict", String.valueOf(e.getMessage()));
+        }
+        return notes;
+    }
+
+    private static TcpRoute route(final TrialImpairment trialImpairment) {
+        return TcpRoute.of(
+                trialImpairment.congestion().equals(WireProtocol.HOST) ? "" : trialImpairment.congestion(),
+                trialImpairment.minRto().orElse(Duration.ZERO),
+                false);
+    }
+
+    @Override
+    public void close() {
+        control.close();
+        link.close();
+    }
+
+    /** A check that no row's offered rate exceeds the packet rate of a user-space link. Stateless. */
+    static final class LinkCapacity {
+        private static final Duration PROBE_DURATION = Duration.ofMillis(900);
+        private static final String RATE = "rate";
+        private static final String MESSAGE_BYTES = "messageBytes";
+        /** The payload of a 1500-byte packet, leaving room for the headers of any transport. */
+        private static final int PAYLOAD_BYTES = 1400;
+
+        private LinkCapacity() {}
+
+        /**
+         * Measures the capacity of the link if any row has an offered rate.
+         *
+         * @return packets per second; empty if nothing was measured.
+         * @throws TransportException if a row exceeds the capacity.
+         */
+        static OptionalLong check(final LinkKind kind, final Link link, final List<PlannedRow> rows) {
+            final boolean hasRate = rows.stream().anyMatch(row -> row.params().containsKey(RATE));
+            if (!hasRate || !kind.hasUserSpaceRelay()) {
+                return OptionalLong.empty();
+            }
+            final long packetsPerSecond =
+                    LinkSpeed.measure(link, PROBE_DURATION).packetsPerSecond();
+            rows.forEach(row -> check(kind.name(), packetsPerSecond, row));
+            return OptionalLong.of(packetsPerSecond);
+        }
+
+        static void check(final String link, final long packetsPerSecond, final PlannedRow row) {
+            final String rate = row.params().get(RATE);
+            if (rate == null) {
+                return;
+            }
+            final int bytes = Integer.parseInt(row.params().getOrDefault(MESSAGE_BYTES, "0"));
+            // Request and response. This is a lower bound, because it excludes acknowledgements.
+            final long packetsPerMessage = 2L * Math.max(1, (bytes + PAYLOAD_BYTES - 1) / PAYLOAD_BYTES);
+            final double requiredPacketsPerSecond = Arrivals.parseRate(rate) * packetsPerMessage;
+            if (requiredPacketsPerSecond > packetsPerSecond) {
+                throw TransportException.badRequest(String.format(
+                        Locale.ROOT,
+                        "rate=%s with %d B needs %,.0f packets/s, but link %s reaches %,d on this machine:"
+                                + " offer at most %d msg/s with --rates",
+                        rate,
+                        bytes,
+                        requiredPacketsPerSecond,
+                        link,
+                        packetsPerSecond,
+                        packetsPerSecond / packetsPerMessage));
+            }
+        }
+    }
+}

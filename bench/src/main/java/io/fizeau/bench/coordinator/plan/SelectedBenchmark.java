@@ -1,0 +1,37 @@
+package io.fizeau.bench.coordinator.plan;
+
+import io.fizeau.results.suite.DefaultBaseline;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteTrait;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A selected benchmark.
+ *
+ * @param name the value of {@code --suites} that selected it.
+ * @param benchmark the fully qualified name.
+ * @param params the default values of each parameter.
+ */
+record SelectedBenchmark(String name, String benchmark, Suite suite, Map<String, List<String>> params) {
+    boolean has(final String param) {
+        return params.containsKey(param);
+    }
+
+    boolean has(final SuiteTrait trait) {
+        return suite.plan().has(trait);
+    }
+
+    List<String> defaults(final String param) {
+        return params.getOrDefault(param, List.of());
+    }
+
+    /** Returns whether each transport is compared with itself without layers and security. */
+    boolean measuresOverhead() {
+        return suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS;
+    }
+
+    String method() {
+        return benchmark.substring(benchmark.lastIndexOf('.') + 1);
+    }
+}

@@ -1,0 +1,71 @@
+package io.fizeau.bench.coordinator.progress;
+
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import java.util.List;
+
+/** A listener for the progress of a run. All methods are called by the thread that executes the run. */
+public interface ProgressListener extends AutoCloseable {
+    /** Returns a live display for an interactive terminal, and append-only output otherwise. */
+    static ProgressListener of(final Terminal terminal, final RunPlan plan) {
+        return terminal.isInteractive()
+                ? new LiveProgress(terminal, plan)
+                : new PlainProgress(terminal.out(), plan, System::nanoTime);
+    }
+
+    /** Returns the name of a slice group for a status line. */
+    static String groupName(final List<PlannedRow> rows) {
+        return rows.get(0).scenarioLabel() + ": " + rows.size() + " forks in time slices";
+    }
+
+    /** Reports the start of a step that precedes the rounds. */
+    void onStep(String description);
+
+    /** Reports progress within a step, as a short phrase. Only interactive terminals show it. */
+    default void onDetail(final String description) {}
+
+    /** Prints a permanent line. */
+    void onNote(String line);
+
+    /**
+     * Reports the start of a fork.
+     *
+     * @param index the zero-based position in execution order.
+     * @param round the zero-based round.
+     */
+    void onFork(int index, int round, PlannedRow fork);
+
+    /** Reports that the forks of one scenario start together. Their results follow without calls of {@link #onFork}. */
+    default void onGroup(final int round, final List<PlannedRow> rows) {}
+
+    /**
+     * Reports the state of a sequential run after a round.
+     *
+     * @param estimates one line for each ratio that decides when to stop.
+     * @param rounds the rounds until the run may stop next.
+     * @param forks the forks of all these rounds.
+     */
+    default void onEstimates(final List<String> estimates, final int rounds, final int forks) {}
+
+    /** Reports the result of a successful fork. */
+    default void onResult(final PlannedRow fork, final String metric, final double value, final String unit) {}
+
+    /**
+     * Reports a failed fork.
+     *
+     * @param reason a one-line explanation.
+     */
+    void onFailure(PlannedRow fork, String reason);
+
+    /**
+     * Reports the end of a round.
+     *
+     * @param round the zero-based round.
+     */
+    default void onRound(final int round) {}
+
+    /** Stops the display. Idempotent. */
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,134 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The manifest of a remote server. {@code fizeau serve} writes it, the user copies it to the client, and the run
+ * stores it as {@code far/manifest.json}. Stateless.
+ */
+public final class RemoteManifest {
+    /** The format version. */
+    public static final String SCHEMA = "fizeau.remote/1";
+
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
+    private RemoteManifest() {}
+
+    /**
+     * Writes the metadata of this host and JVM to a file.
+     *
+     * @param transport the spec of the served transport.
+     * @throws TransportException if the file cannot be written.
+     */
+    public static void write(final Path file, final String transport, final BuildInfo build) {
+        final Map<String, Object> manifest = of(build);
+        manifest.put("transport", transport);
+        try {
+            Files.writeString(file, JSON.writeValueAsString(manifest) + '\n');
+        } catch (final IOException e) {
+            throw TransportException.badRequest(
+                    "--manifest " + file + " cannot be written: " + e.getClass().getSimpleName() + ": "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static Map<String, Object> of(final BuildInfo build) {
+        final Map<String, Object> manifest = new LinkedHashMap<>();
+        manifest.put("schema", SCHEMA);
+        manifest.put("startedAt", Instant.now().toString());
+        manifest.put("build", build);
+        manifest.put("host", HostManifest.read());
+        manifest.put("jvm", JvmManifest.read());
+        final UserIdentity user = UserIdentity.read();
+        manifest.put("userName", user.name());
+        manifest.put("userHome", user.home());
+        return manifest;
+    }
+
+    /**
+     * Prints the manifest of this host on one line.
+     *
+     * @param args the user's name for this host; its address, or an empty string to use the local host's; then any
+     *     aliases.
+     */
+    public static void main(final String[] args) throws IOException {
+        final Map<String, Object> manifest = of(BuildInfo.read(Path.of("")));
+        final InetAddress address = args[1].isEmpty() ? InetAddress.getLocalHost() : InetAddress.getByName(args[1]);
+        manifest.put("name", args[0]);
+        manifest.put("aliases", String.join(" ", List.of(args).subList(1, args.length)));
+        manifest.put("address", address.getHostAddress());
+        manifest.put("network", HostManifest.describeInterface(address));
+        System.out.println(new ObjectMapper().writeValueAsString(manifest));
+    }
+
+    /** Returns the names and IP addresses of the host that a manifest describes. Some may be empty. */
+    public static List<String> namesAndAddresses(final String text) {
+        return Stream.of(hostName(text), valueAt(text, "/name"), valueAt(text, "/address"), valueAt(text, "/aliases"))
+                .flatMap(names -> Stream.of(HostFiles.isKnown(names) ? names.split(" ", -1) : new String[0]))
+                .map(name -> name.replaceAll("^.*@|%.*$", "")) // user@host, IPv6 zone ID
+                .toList();
+    }
+
+    /** Returns the account that wrote a manifest, with empty values if it is not recorded. */
+    public static UserIdentity user(final String text) {
+        return new UserIdentity(valueAt(text, "/userName"), valueAt(text, "/userHome"));
+    }
+
+    /** Returns the value at a JSON pointer in a manifest; empty if it is absent. */
+    public static String valueAt(final String text, final String pointer) {
+        try {
+            return JSON.readTree(text).at(pointer).asText();
+        } catch (final IOException e) {
+            throw new IllegalArgumentException(text, e);
+        }
+    }
+
+    /**
+     * Returns the host name in a manifest; empty if it is absent.
+     *
+     * @param text the manifest, as returned by {@link #read}.
+     */
+    public static String hostName(final String text) {
+        return valueAt(text, "/host/hostName");
+    }
+
+    /**
+     * Reads a manifest file and returns its text unchanged.
+     *
+     * @throws TransportException if the file cannot be read or has the wrong schema.
+     */
+    public static String read(final Path file) {
+        try {
+            final String text = Files.readString(file);
+            final JsonNode root = JSON.readTree(text);
+            if (!root.path("schema").asText().equals(SCHEMA)) {
+                throw TransportException.badRequest(
+                        "--server-manifest " + file + " is not a server manifest: it has no schema \"" + SCHEMA
+                                + "\"; 'fizeau serve --manifest FILE' writes one");
+            }
+            return text;
+        } catch (final IOException e) {
+            throw TransportException.badRequest(
+                    "--server-manifest " + file + " cannot be read: "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
+                    e);
+        }
+    }
+}

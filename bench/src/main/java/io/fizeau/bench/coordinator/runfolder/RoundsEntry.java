@@ -1,0 +1,10 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+/**
+ * The rounds of a run.
+ *
+ * @param planned the number of planned rounds.
+ * @param finished the number of completed rounds.
+ * @param seed determines the order of rows within each round.
+ */
+public record RoundsEntry(int planned, int finished, long seed) {}

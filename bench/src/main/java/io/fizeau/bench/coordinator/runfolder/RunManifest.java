@@ -1,0 +1,70 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.suite.Suite;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of {@code manifest.json}: the host, the build, the requested experiment and the outcome of each fork. The
+ * record components are the JSON keys. The reader is in {@code results} and depends only on the file format. Immutable.
+ *
+ * @param schema {@link #SCHEMA}.
+ * @param label the user's name for the run.
+ * @param complete false if the run was interrupted.
+ * @param incompleteReason the reason, or empty.
+ * @param startedAt the start time, as ISO 8601 in UTC.
+ * @param endedAt the end time, or the time of this snapshot.
+ * @param profile the name of the profile.
+ * @param topology {@code LOOPBACK}, or {@code NETWORK} if the server is on another host.
+ * @param commandLine the command-line arguments.
+ * @param build the build that ran.
+ * @param host the host metadata; see {@link io.fizeau.bench.common.host.HostManifest}.
+ * @param jvm the JVM metadata of the forks.
+ * @param server the JVM metadata that the server process reported, or the reason why it is unknown.
+ * @param impairment the emulated impairments, or {@code none}.
+ * @param rounds the round counts and the seed of their order.
+ * @param transports the measured transports and their guarantees.
+ * @param skipped the skipped transports, with reasons.
+ * @param probes the probe results by name; a probe that could not run is absent.
+ * @param probeNotes the reason for each absent probe.
+ * @param forks all forks in execution order.
+ * @param stopping how a sequential run chose its number of rounds; null if that was fixed.
+ * @param sweep the settings and results of a sweep; null for other runs.
+ * @param baseline the variant or value that the user selected as the baseline; empty for the first.
+ * @param variants the compared variants; absent if the run compares the values of a suite's parameter.
+ * @param order the planned values of each parameter that has several.
+ * @param suites the suites that plug-ins define; every reader knows the built-in ones.
+ */
+public record RunManifest(
+        String schema,
+        String label,
+        boolean complete,
+        String incompleteReason,
+        String startedAt,
+        String endedAt,
+        String profile,
+        String topology,
+        List<String> commandLine,
+        BuildInfo build,
+        Map<String, String> host,
+        Map<String, String> jvm,
+        Map<String, String> server,
+        String impairment,
+        RoundsEntry rounds,
+        List<MeasuredTransportEntry> transports,
+        List<SkippedEntry> skipped,
+        Map<String, Double> probes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> probeNotes,
+        List<ManifestForkEntry> forks,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StoppingStatus stopping,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SweepEntry sweep,
+        String baseline,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VariantEntry> variants,
+        Map<String, List<String>> order,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Suite> suites) {
+    /** The format version. It is incremented when a change would break existing readers. */
+    public static final String SCHEMA = "fizeau.manifest/1";
+}

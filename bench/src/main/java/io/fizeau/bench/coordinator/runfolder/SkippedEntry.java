@@ -1,0 +1,9 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+/**
+ * A skipped transport.
+ *
+ * @param spec the spec string.
+ * @param reason a one-line explanation.
+ */
+public record SkippedEntry(String spec, String reason) {}

@@ -1,0 +1,27 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A variant. The first six components are those of the experiment file; the others are as in the manifest itself.
+ *
+ * @param against the other build; empty for this one.
+ */
+public record VariantEntry(
+        String name,
+        String transport,
+        String against,
+        List<String> plugins,
+        String java,
+        List<String> jvmArgs,
+        BuildInfo build,
+        Map<String, String> jvm,
+        Map<String, String> server,
+        List<MeasuredTransportEntry> transports) {
+    /** Returns a copy with the metadata of the client's and the server's JVM. */
+    public VariantEntry withJvms(final Map<String, String> clientJvm, final Map<String, String> serverJvm) {
+        return new VariantEntry(
+                name, transport, against, plugins, java, jvmArgs, build, clientJvm, serverJvm, transports);
+    }
+}

@@ -1,0 +1,151 @@
+package io.fizeau.bench.coordinator.runner;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.file.ScratchDirectory;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * A query to another build. It runs in a process with that build's class path, followed by this build's
+ * {@link BuildStatement}. Used by one thread.
+ *
+ * @param name the user's name for the build.
+ * @param plugins the class paths of its plug-ins.
+ */
+record BuildQuery(String name, String classPath, String plugins) {
+    private static final long POLL_MS = 100;
+    private static final String STATEMENT_CLASS_FILE = '/' + BuildStatement.class.getSimpleName() + ".class";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /**
+     * Runs the query and returns the fields of the response.
+     *
+     * @param onTest receives the name of each finished test, if the query runs tests.
+     * @param arguments the arguments of {@link BuildStatement#main}.
+     * @throws TransportException if there is no response. The message includes the build's error output.
+     */
+    Map<String, Object> execute(final long timeoutS, final Consumer<String> onTest, final List<String> arguments) {
+        try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-question"))) {
+            final Path errors = workspace.root().resolve("errors.txt");
+            copyStatement(workspace.root());
+            // Redirects to a file, so that no process started by the other build can block this thread in a read.
+            final Path output = Files.createFile(workspace.root().resolve("output.txt"));
+            final Process process = workspace.start(new ProcessBuilder(command(workspace.root(), arguments))
+                    .redirectOutput(output.toFile())
+                    .redirectError(errors.toFile()));
+            final String response = read(process, output, timeoutS, onTest);
+            if (response.isEmpty()) {
+                throw ExternalBuild.rejection(
+                        name,
+                        "is incompatible with this build (the " + arguments.get(0) + " query "
+                                + errorSummary(errors)
+                                + "): measure each from its own working tree, and compare several runs of both");
+            }
+            return JSON.readValue(response, new TypeReference<Map<String, Object>>() {});
+        } catch (final IOException e) {
+            throw ExternalBuild.rejection(name, "cannot be queried: " + e.getMessage(), e);
+        } catch (final InterruptedException e) {
+            throw TransportException.interrupted(e);
+        }
+    }
+
+    private List<String> command(final Path directory, final List<String> arguments) throws IOException {
+        final List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(BenchmarkJvm.ADD_OPENS, BenchmarkJvm.NATIVE_ACCESS));
+        command.addAll(PluginLoader.jvmArguments(plugins));
+        command.add("-cp");
+        command.add(classPath + File.pathSeparatorChar + directory);
+        command.add(statementClassName());
+        command.addAll(arguments);
+        return command;
+    }
+
+    /**
+     * Returns the other build's own {@link BuildStatement} class, in whichever package, or else that of this build.
+     */
+    private String statementClassName() throws IOException {
+        final Path jar = Path.of(classPath.split(File.pathSeparator, 2)[0]);
+        if (Files.isRegularFile(jar)) {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+                return zip.stream()
+                        .map(ZipEntry::getName)
+                        .filter(entryName -> entryName.endsWith(STATEMENT_CLASS_FILE))
+                        .findFirst()
+                        .map(entryName ->
+                                entryName.replace('/', '.').substring(0, entryName.length() - ".class".length()))
+                        .orElse(BuildStatement.class.getName());
+            }
+        }
+        return BuildStatement.class.getName();
+    }
+
+    /** Reads the output until the process exits or the timeout expires. */
+    private static String read(
+            final Process process, final Path output, final long timeoutS, final Consumer<String> onTest)
+            throws IOException, InterruptedException {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
+        String response = "";
+        String pending = "";
+        try (InputStream in = Files.newInputStream(output)) {
+            for (boolean isRunning = true; isRunning; ) {
+                isRunning = !process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) && System.nanoTime() - deadlineNs < 0;
+                // Buffers raw bytes as Latin-1, so that a UTF-8 character split across two reads stays intact.
+                pending += new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+                final int end = pending.lastIndexOf('\n') + 1;
+                for (final String line :
+                        decodeUtf8(pending.substring(0, end)).lines().toList()) {
+                    if (line.startsWith(BuildStatement.RESPONSE_PREFIX)) {
+                        response = line.substring(BuildStatement.RESPONSE_PREFIX.length());
+                    } else if (line.startsWith(BuildStatement.TEST_PREFIX)) {
+                        onTest.accept(line.substring(BuildStatement.TEST_PREFIX.length()));
+                    }
+                }
+                pending = pending.substring(end);
+            }
+        }
+        return response;
+    }
+
+    private static String decodeUtf8(final String bytes) {
+        return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    /** Copies only this class, so that nothing else from this build is on the other build's class path. */
+    private static void copyStatement(final Path directory) throws IOException {
+        final String classFile = BuildStatement.class.getName().replace('.', '/') + ".class";
+        final Path copy = directory.resolve(classFile);
+        Files.createDirectories(copy.getParent());
+        try (InputStream in = BuildStatement.class.getClassLoader().getResourceAsStream(classFile)) {
+            if (in == null) {
+                throw new IOException(classFile + " is missing in this build");
+            }
+            Files.copy(in, copy);
+        }
+    }
+
+    private static String errorSummary(final Path errors) throws IOException {
+        return Files.readAllLines(errors, StandardCharsets.UTF_8).stream()
+                .filter(line -> BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("WARNING"))
+                .findFirst()
+                .map(line -> "failed: "
+                        + line.replaceFirst("^Exception in thread \"\\w+\" (java\\.lang\\.)?", "")
+                                .strip())
+                .orElse("returned no response");
+    }
+}

@@ -1,0 +1,113 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+
+/**
+ * Another build of the benchmarks, as a jar. Immutable.
+ *
+ * @param name the user's name for the build.
+ * @param jar its {@code benchmarks.jar}.
+ * @param buildInfo its identity.
+ * @param benchmarks its JMH benchmark list, by fully qualified name.
+ */
+public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<String, BenchmarkListEntry> benchmarks) {
+    /** The classes that JMH in this process makes a fork load. All others follow from the benchmark. */
+    private static final List<String> REQUIRED_CLASSES = List.of(
+            "io.fizeau.bench.jmh.LatencyProfiler",
+            "io.fizeau.bench.jmh.NoiseProfiler",
+            "io.fizeau.bench.jmh.ServerProfiler");
+
+    private static final String JMH = "jmh";
+
+    /** Makes the map unmodifiable. */
+    public ExternalBuild {
+        benchmarks = Collections.unmodifiableMap(new LinkedHashMap<>(benchmarks));
+    }
+
+    /**
+     * Opens a jar whose commit is unknown.
+     *
+     * @param name the user's name for the build.
+     * @throws TransportException if the file is missing or is not a compatible benchmarks jar.
+     */
+    public static ExternalBuild ofJar(final String name, final Path jar) {
+        final String reason = HostFiles.UNAVAILABLE + "not recorded in a jar";
+        return of(name, jar, reason, reason);
+    }
+
+    /**
+     * Opens a jar whose sources are known.
+     *
+     * @param name the user's name for the build.
+     * @param gitCommit the commit that it was built from, or the reason why that is unknown.
+     * @param gitDirty whether its sources differed from that commit, or the reason why that is unknown.
+     * @throws TransportException if the file is missing or is not a compatible benchmarks jar.
+     */
+    static ExternalBuild of(final String name, final Path jar, final String gitCommit, final String gitDirty) {
+        final Path absolute = jar.toAbsolutePath().normalize();
+        if (!Files.isRegularFile(absolute)) {
+            throw rejection(name, "was not found: " + absolute + " is not a file");
+        }
+        try {
+            final Map<String, BenchmarkListEntry> benchmarks = BenchmarkEntries.of(absolute);
+            if (benchmarks.isEmpty()) {
+                throw rejection(
+                        name,
+                        "is not a benchmarks jar: it lists no JMH benchmarks; use a jar such as"
+                                + " bench/target/benchmarks.jar");
+            }
+            final BuildInfo buildInfo = BuildInfo.ofJar(absolute, gitCommit, gitDirty);
+            for (final String className : REQUIRED_CLASSES) {
+                if (!containsClass(absolute, className)) {
+                    throw rejection(name, "is too old to compare with this build: it has no " + className);
+                }
+            }
+            return new ExternalBuild(name, absolute, buildInfo, benchmarks);
+        } catch (final IOException e) {
+            throw rejection(name, "is not a valid jar: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Checks that this jar has the same JMH version as the running build, because JMH's fork protocol depends on the
+     * version.
+     *
+     * @throws TransportException if the versions differ.
+     */
+    public void requireSameJmh(final BuildInfo thisBuild) {
+        final String localVersion = thisBuild.dependencies().getOrDefault(JMH, "");
+        final String otherVersion = buildInfo.dependencies().getOrDefault(JMH, "");
+        if (!localVersion.equals(otherVersion)) {
+            throw rejection(
+                    name,
+                    "has JMH " + otherVersion + " and this build JMH " + localVersion + ": the versions must match");
+        }
+    }
+
+    private static boolean containsClass(final Path jar, final String className) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.getEntry(className.replace('.', '/') + ".class") != null;
+        }
+    }
+
+    static TransportException rejection(final String name, final String reason) {
+        return rejection(name, reason, null);
+    }
+
+    static TransportException rejection(final String name, final String reason, final @Nullable Throwable cause) {
+        return TransportException.badRequest("--against " + name + ' ' + reason, cause);
+    }
+}

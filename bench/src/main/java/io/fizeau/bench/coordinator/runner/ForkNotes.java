@@ -1,0 +1,103 @@
+package io.fizeau.bench.coordinator.runner;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.protocol.ForkFiles;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.results.file.ScratchDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The files in which forks report their setup, such as CPU affinity and idle strategy. A fork receives the file
+ * name as a system property. Plain JMH benchmarks write no notes.
+ */
+final class ForkNotes implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path directory;
+
+    ForkNotes() {
+        try {
+            this.directory = ScratchDirectory.create("fizeau-notes");
+        } catch (final IOException e) {
+            throw TransportException.badRequest("cannot create a temporary directory: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the directory, which also holds other temporary files of the run. */
+    Path directory() {
+        return directory;
+    }
+
+    /** Returns the notes file of a fork that runs alone. Older builds put their other files beside it under fixed names. */
+    Path file() {
+        return directory.resolve("notes.json");
+    }
+
+    /** Returns the notes file of a fork that runs together with others. */
+    Path file(final int index) {
+        return directory.resolve("notes-" + index + ".json");
+    }
+
+    /** Reads and deletes the notes of a fork that has ended. */
+    static Map<String, String> readAndDelete(final Path file) {
+        if (!Files.exists(file)) {
+            return Map.of();
+        }
+        try {
+            final Map<String, String> notes =
+                    JSON.readValue(Files.readString(file), new TypeReference<TreeMap<String, String>>() {});
+            Files.delete(file);
+            return notes;
+        } catch (final IOException e) {
+            return Map.of("notes", "unavailable: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Reads and deletes the noise metrics of a fork that has exited. Returns an array with one element per
+     * measurement iteration; empty if there are none.
+     */
+    static JsonNode readAndDeleteNoise(final Path file) {
+        final Path noise = ForkFiles.noise(file);
+        try {
+            final JsonNode iterations = JSON.readTree(Files.readString(noise));
+            Files.delete(noise);
+            return iterations;
+        } catch (final IOException e) {
+            // The file is missing or truncated, which readers see as absent metrics.
+            return JSON.createArrayNode();
+        }
+    }
+
+    /**
+     * Returns the JVM metadata of the first queried server, or an empty map. The file is kept, so that later forks
+     * do not query again.
+     */
+    Map<String, String> server() {
+        try {
+            return Files.exists(ForkFiles.server(file()))
+                    ? JSON.readValue(
+                            Files.readString(ForkFiles.server(file())),
+                            new TypeReference<LinkedHashMap<String, String>>() {})
+                    : Map.of();
+        } catch (final IOException e) {
+            return Map.of("server", "unavailable: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            ScratchDirectory.delete(directory);
+        } catch (final IOException ignored) {
+            // Harmless: only small temporary files remain.
+        }
+    }
+}

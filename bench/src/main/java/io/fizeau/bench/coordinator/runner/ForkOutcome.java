@@ -1,0 +1,45 @@
+package io.fizeau.bench.coordinator.runner;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * The outcome of one fork.
+ *
+ * @param result the result, or null if the fork failed.
+ * @param reason the cause of the failure in one line, or empty.
+ * @param notes metadata about its setup.
+ * @param noise an array with the noise metrics of each measurement iteration.
+ * @param server the JVM metadata of the first queried server, or an empty map.
+ * @param startedAt the start time.
+ * @param endedAt the end time.
+ */
+public record ForkOutcome(
+        @Nullable RunResult result,
+        String reason,
+        Map<String, String> notes,
+        JsonNode noise,
+        Map<String, String> server,
+        Instant startedAt,
+        Instant endedAt) {
+    /** Returns whether the fork produced a result. */
+    public boolean isOk() {
+        return result != null;
+    }
+
+    /** Returns a copy with additional notes. */
+    public ForkOutcome withNotes(final Map<String, String> extraNotes) {
+        final Map<String, String> merged = new TreeMap<>(notes);
+        merged.putAll(extraNotes);
+        return new ForkOutcome(result, reason, merged, noise, server, startedAt, endedAt);
+    }
+
+    /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
+    public ForkOutcome interrupted() {
+        return new ForkOutcome(null, "interrupted", notes, noise, server, startedAt, Instant.now());
+    }
+}

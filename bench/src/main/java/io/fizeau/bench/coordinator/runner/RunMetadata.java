@@ -1,0 +1,36 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
+import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The content of a run's manifest other than its forks.
+ *
+ * @param label the user's name for the run.
+ * @param startedAt the start time.
+ * @param profile the name of the profile.
+ * @param topology {@code LOOPBACK} or {@code NETWORK}.
+ * @param impairment the emulated impairments and the link name, or {@code none}.
+ * @param commandLine the command-line arguments.
+ * @param build the running build.
+ * @param host the host metadata.
+ * @param transports the measured transports, with their TCK results.
+ * @param probes the host probes, which gain results during the run.
+ * @param variants the compared variants, without their JVM metadata; empty if there are none.
+ */
+public record RunMetadata(
+        String label,
+        Instant startedAt,
+        String profile,
+        String topology,
+        String impairment,
+        List<String> commandLine,
+        BuildInfo build,
+        Map<String, String> host,
+        List<MeasuredTransportEntry> transports,
+        HostProbes probes,
+        List<VariantEntry> variants) {}

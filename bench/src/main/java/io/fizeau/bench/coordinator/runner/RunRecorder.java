@@ -1,0 +1,229 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.RunPlan;
+import io.fizeau.bench.coordinator.runfolder.JmhJson;
+import io.fizeau.bench.coordinator.runfolder.ManifestForkEntry;
+import io.fizeau.bench.coordinator.runfolder.NoiseFile;
+import io.fizeau.bench.coordinator.runfolder.NoiseForkEntry;
+import io.fizeau.bench.coordinator.runfolder.RoundsEntry;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.RunManifest;
+import io.fizeau.bench.coordinator.runfolder.SkippedEntry;
+import io.fizeau.bench.coordinator.runfolder.SweepEntry;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.suite.Suites;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * Records the results of a run in its folder. The files are complete after every fork, so even a kill loses no finished
+ * measurement. After a write error, reserved disk space takes the last fork and the manifest; {@link #writeError()}
+ * then returns the error, and the run should stop. Used by one thread.
+ */
+public final class RunRecorder {
+    private static final String RUNNING_REASON = "still running, or killed";
+
+    private final RunFolder folder;
+    private final RunPlan plan;
+    private final RunMetadata metadata;
+    private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
+    private final List<ManifestForkEntry> forks = new ArrayList<>();
+    private final List<NoiseForkEntry> noise = new ArrayList<>();
+    private final List<SkippedEntry> skipped = new ArrayList<>();
+    /** The metadata of the client's and the server's JVM, by variant. */
+    private final Map<String, Map<String, String>> jvms = new HashMap<>();
+
+    private final Map<String, Map<String, String>> servers = new HashMap<>();
+
+    private int plannedRounds;
+    private int finishedRounds;
+    private @Nullable StoppingStatus stopping;
+    private String writeError = ""; // Set by tryWrite.
+    private SweepEntry sweep; // Set by the run's thread.
+
+    /** Creates a recorder, and writes the initial manifest. */
+    public RunRecorder(final RunFolder folder, final RunPlan plan, final RunMetadata metadata) {
+        this.folder = folder;
+        this.plan = plan;
+        this.metadata = metadata;
+        this.plannedRounds = plan.rounds();
+        plan.skipped().forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
+        metadata.probes().hosts().stream()
+                .skip(1)
+                .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
+        tryWrite(this::save);
+        tryWrite(folder::reserveSpace);
+    }
+
+    /** Returns the first write error, with the file name and the reason; empty if there was none. */
+    public String writeError() {
+        return writeError;
+    }
+
+    /** Returns the number of recorded forks, including failed ones. */
+    public int forkCount() {
+        return forks.size();
+    }
+
+    /** Returns the number of failed forks. */
+    public long failedCount() {
+        return forks.stream().filter(fork -> !fork.status().equals("OK")).count();
+    }
+
+    /**
+     * Records a fork and writes its files.
+     *
+     * @param round the zero-based round.
+     * @param orderInRound the zero-based position within the round.
+     */
+    public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
+        final int index = forks.size();
+        final RunResult result = outcome.result();
+        if (result != null) {
+            jvms.computeIfAbsent(row.variant(), variant -> ForkJvm.describe(result.getParams()));
+        }
+        final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
+        if (!outcome.server().isEmpty()) {
+            servers.put(row.variant(), outcome.server());
+        }
+        noise.add(new NoiseForkEntry(index, row.benchmark(), row.params(), outcome.noise()));
+        forks.add(new ManifestForkEntry(
+                index,
+                round,
+                orderInRound,
+                isStored ? RunFolder.forkFile(index) : "",
+                row.benchmark(),
+                row.params(),
+                isStored ? "OK" : "FAILED",
+                outcome.isOk() && !isStored ? "its results are lost: " + writeError : outcome.reason(),
+                outcome.startedAt().toString(),
+                outcome.endedAt().toString(),
+                outcome.notes()));
+        tryWrite(this::save);
+        tryWrite(() -> folder.writeNoise(new NoiseFile(NoiseFile.SCHEMA, List.copyOf(noise))));
+        tryWrite(() -> folder.redactHistograms(index));
+        if (result != null && isStored && writeError.isEmpty()) {
+            final List<BenchmarkResult> rowForks = results.computeIfAbsent(row, any -> new ArrayList<>());
+            for (final BenchmarkResult fork : result.getBenchmarkResults()) {
+                final boolean isSliced = fork.getIterationResults().stream()
+                        .anyMatch(iteration -> iteration.getSecondaryResults().containsKey(Slices.DURATION));
+                rowForks.add(isSliced ? JmhJson.condense(fork) : fork);
+            }
+            tryWrite(() -> folder.writeMerged(row.benchmark(), row.params(), rowForks));
+        }
+    }
+
+    /**
+     * Runs a write and returns whether it succeeded. After the first error, releases the reserved space and retries
+     * once.
+     */
+    private boolean tryWrite(final Runnable write) {
+        try {
+            write.run();
+            return true;
+        } catch (final UncheckedIOException e) {
+            if (!writeError.isEmpty()) {
+                return false;
+            }
+            writeError = String.valueOf(e.getMessage());
+            folder.releaseSpace();
+            return tryWrite(write);
+        }
+    }
+
+    void abandon(final PlannedRow row, final String reason) {
+        skipped.add(new SkippedEntry(row.subject(), row.scenarioLabel() + " failed repeatedly: " + reason));
+    }
+
+    /** Records the current state of a sweep; written with the next fork. */
+    public void onSweep(final SweepEntry state) {
+        sweep = state;
+    }
+
+    /** Records the state of a sequential run and the rounds that it now plans; written with the next fork. */
+    void onStopping(final StoppingStatus state, final int rounds) {
+        stopping = state;
+        plannedRounds = rounds;
+    }
+
+    /** Records that a round has completed. */
+    public void onRoundEnd() {
+        finishedRounds++;
+    }
+
+    /**
+     * Writes the final manifest.
+     *
+     * @param isComplete false if the run stopped early.
+     * @param reason why it stopped, or empty.
+     */
+    public void finish(final boolean isComplete, final String reason) {
+        folder.releaseSpace();
+        tryWrite(() -> write(isComplete, reason));
+    }
+
+    /**
+     * Returns the manifest's reason for an incomplete run.
+     *
+     * @param forks the number of finished forks, as a phrase.
+     * @param writeError the write error; empty if the run was interrupted.
+     */
+    public static String stopReason(final String forks, final String writeError) {
+        return writeError.isEmpty() ? "interrupted after " + forks : "stopped after " + forks + ": " + writeError;
+    }
+
+    private Map<String, String> jvm(final String variant) {
+        return jvms.getOrDefault(variant, Map.of());
+    }
+
+    private Map<String, String> server(final String variant) {
+        return servers.getOrDefault(variant, Map.of("server", "unavailable: no server process reported its metadata"));
+    }
+
+    private void save() {
+        write(false, RUNNING_REASON);
+    }
+
+    private void write(final boolean isComplete, final String reason) {
+        final String first = plan.variants().get(0).name();
+        folder.writeManifest(new RunManifest(
+                RunManifest.SCHEMA,
+                metadata.label(),
+                isComplete,
+                reason,
+                metadata.startedAt().toString(),
+                Instant.now().toString(),
+                metadata.profile(),
+                metadata.topology(),
+                metadata.commandLine(),
+                metadata.build(),
+                metadata.host(),
+                jvm(first),
+                server(first),
+                metadata.impairment(),
+                new RoundsEntry(plannedRounds, finishedRounds, plan.seed()),
+                metadata.transports(),
+                List.copyOf(skipped),
+                metadata.probes().values(),
+                metadata.probes().notes(),
+                List.copyOf(forks),
+                stopping,
+                sweep,
+                plan.baseline(),
+                metadata.variants().stream()
+                        .map(entry -> entry.withJvms(jvm(entry.name()), server(entry.name())))
+                        .toList(),
+                plan.valueOrder(),
+                Suites.fromPlugins()));
+    }
+}

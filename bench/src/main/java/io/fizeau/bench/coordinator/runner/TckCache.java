@@ -1,0 +1,98 @@
+package io.fizeau.bench.coordinator.runner;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.bench.protocol.AtomicFile;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.registry.Transports;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A cache of passed TCK results, keyed by jar, plug-ins, JDK and spec, with one small file per entry. An I/O error
+ * only makes the TCK run again. Failures are not cached, because the host may have been overloaded.
+ *
+ * @param directory the cache directory; created on the first write.
+ * @param transports the transports of the build, including its plug-ins.
+ * @param jarSha256 the hash of the build's jar.
+ */
+public record TckCache(Path directory, Transports transports, String jarSha256) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int NAME_BYTES = 12;
+
+    /** Creates a cache for this build. */
+    public TckCache(final Path directory) {
+        this(directory, Transports.installed(), BuildInfo.currentJarSha256());
+    }
+
+    Optional<TckEntry> find(final String spec) {
+        final Path file = file(spec);
+        if (!isCacheable() || !Files.isReadable(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(JSON.readValue(Files.readString(file), TckEntry.class))
+                    .filter(TckEntry::isPassed);
+        } catch (final IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Stores a result if it is a pass, and otherwise removes the transport's entry. */
+    public void store(final String spec, final TckEntry result) {
+        if (!isCacheable()) {
+            return;
+        }
+        try {
+            if (result.isPassed()) {
+                Files.createDirectories(directory);
+                AtomicFile.write(file(spec), JSON.writeValueAsBytes(result));
+            } else {
+                Files.deleteIfExists(file(spec));
+            }
+        } catch (final IOException ignored) {
+            // The TCK will run again.
+        }
+    }
+
+    /** Classes outside a jar can change undetected. */
+    private boolean isCacheable() {
+        return HostFiles.isKnown(jarSha256);
+    }
+
+    private Path file(final String spec) {
+        final MessageDigest digest = BuildInfo.sha256();
+        digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + spec).getBytes(StandardCharsets.UTF_8));
+        // Includes only the plug-ins that provide the transport or its layers.
+        for (final Object part : TckResults.parts(transports, spec)) {
+            if (part.getClass().getClassLoader() instanceof PluginLoader plugin) {
+                digest.update(hash(plugin).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return directory.resolve(HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES) + ".json");
+    }
+
+    private static String hash(final PluginLoader plugin) {
+        final StringBuilder hashes = new StringBuilder();
+        for (final Path entry : plugin.classPath()) {
+            try (Stream<Path> files = Files.walk(entry)) {
+                for (final Path file :
+                        files.filter(Files::isRegularFile).sorted().toList()) {
+                    hashes.append(' ').append(BuildInfo.sha256(file));
+                }
+            } catch (final IOException e) {
+                throw TransportException.badRequest("a plug-in cannot be read: " + e.getMessage(), e);
+            }
+        }
+        return hashes.toString();
+    }
+}

@@ -1,0 +1,112 @@
+package io.fizeau.bench.coordinator.runner;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.progress.ProgressListener;
+import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.tck.TckReport;
+import io.fizeau.core.tck.TckRunner;
+import io.fizeau.core.tck.TckTestResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The source of TCK results for the transports of a run. The TCK is slow, so a pass is cached until the build, the
+ * plug-ins or the JDK change. Used by one thread.
+ *
+ * @param cache the cache of passed results.
+ * @param progress receives the progress of the TCK.
+ * @param shutdown aborts a TCK run.
+ * @param executor runs the TCK.
+ */
+public record TckResults(TckCache cache, ProgressListener progress, GracefulShutdown shutdown, TckExecutor executor) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String BUILT_IN_PACKAGE = "io.fizeau.transports.";
+
+    /** Creates an instance that runs the TCK of this build in this process. */
+    public TckResults(final TckCache cache, final ProgressListener progress, final GracefulShutdown shutdown) {
+        this(cache, progress, shutdown, TckResults::run);
+    }
+
+    /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
+    public TckEntry of(final ConfiguredTransport transport) {
+        final String spec = transport.spec().text();
+        final Optional<TckEntry> cached = cache.find(spec);
+        if (cached.isPresent()) {
+            return cached.get();
+        }
+        if (shutdown.isRequested()) {
+            return TckEntry.notRun("interrupted");
+        }
+        progress.onStep("conformance tests of " + spec + ", once per build");
+        final TckEntry result;
+        final int[] finishedTests = new int[1];
+        try {
+            result = shutdown.interruptibly(() -> executor.run(
+                    spec,
+                    test -> progress.onDetail(
+                            "conformance tests of " + spec + ": " + ++finishedTests[0] + " tests, " + test)));
+        } catch (final TransportException e) {
+            return TckEntry.notRun(String.valueOf(e.getMessage()));
+        }
+        if (shutdown.isRequested()) {
+            return TckEntry.notRun("interrupted");
+        }
+        cache.store(spec, result);
+        progress.onNote("conformance tests of " + spec + ": " + result.verdict() + ", " + result.passed() + " passed, "
+                + result.failed() + " failed, " + result.skipped() + " skipped"
+                + (result.detail().isEmpty() ? "" : ": " + result.detail()));
+        return result;
+    }
+
+    /** Returns the cached result of a transport, or a {@code NOT_RUN} result for {@code --skip-tck}. */
+    public TckEntry cached(final ConfiguredTransport transport) {
+        return cache.find(transport.spec().text()).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
+    }
+
+    /** Converts a TCK report to its manifest entry. */
+    public static TckEntry of(final TckReport report) {
+        return JSON.convertValue(BuildStatement.verdict(report), TckEntry.class);
+    }
+
+    private static TckEntry run(final String spec, final Consumer<String> onTest) {
+        final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        final Consumer<TckTestResult> progress = outcome -> onTest.accept(outcome.name());
+        return of(
+                isBuiltIn(spec)
+                        ? TckRunner.runEssential(spec, loader, progress)
+                        : TckRunner.run(spec, loader, progress));
+    }
+
+    /**
+     * Returns whether the transport and all its layers are built in, so that the build has already run the full TCK on
+     * them.
+     */
+    static boolean isBuiltIn(final String spec) {
+        return parts(Transports.installed(), spec).stream()
+                .allMatch(part -> part.getClass().getPackageName().startsWith(BUILT_IN_PACKAGE));
+    }
+
+    /** Returns the transport and the layers of a spec. */
+    static List<Object> parts(final Transports transports, final String spec) {
+        final ConfiguredTransport resolved = transports.resolve(spec);
+        final List<Object> parts = new ArrayList<>(List.of(resolved.transport()));
+        resolved.spec().layers().forEach(layer -> parts.add(transports.layers().get(layer.name())));
+        return parts;
+    }
+
+    /** A way to run the TCK. */
+    public interface TckExecutor {
+        /**
+         * Runs the TCK for a transport.
+         *
+         * @param onTest receives the name of each finished test.
+         * @throws TransportException if the TCK cannot run.
+         */
+        TckEntry run(String spec, Consumer<String> onTest);
+    }
+}

@@ -1,0 +1,72 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.results.file.ScratchDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A temporary directory and the processes that use it. On close or JVM shutdown, the processes are terminated and the
+ * directory is then deleted. Thread-safe.
+ */
+final class TemporaryWorkspace implements AutoCloseable {
+    private final Path root;
+    private final List<Process> processes = new ArrayList<>();
+    private final Thread hook = new Thread(this::onShutdown, "fizeau-temporary-tree");
+    private boolean closed;
+
+    /**
+     * Takes ownership of a directory.
+     *
+     * @param root a {@link ScratchDirectory}.
+     */
+    TemporaryWorkspace(final Path root) {
+        this.root = root;
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /**
+     * Starts a process with empty standard input, which is terminated on close.
+     *
+     * @throws IOException if it cannot be started.
+     */
+    synchronized Process start(final ProcessBuilder builder) throws IOException {
+        if (closed) {
+            throw new IOException(root + " is closed");
+        }
+        final Process process = builder.start();
+        processes.add(process);
+        process.getOutputStream().close();
+        return process;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (final IllegalStateException ignored) {
+            // The JVM is shutting down, and the hook performs the same cleanup.
+        }
+        cleanUp();
+    }
+
+    private void onShutdown() {
+        try {
+            cleanUp();
+        } catch (final IOException ignored) {
+            // The next build or the system's cleanup of temporary files removes what remains.
+        }
+    }
+
+    private synchronized void cleanUp() throws IOException {
+        closed = true;
+        processes.forEach(ChildProcesses::terminate);
+        processes.clear();
+        ScratchDirectory.delete(root);
+    }
+}

@@ -1,0 +1,32 @@
+package io.fizeau.bench.coordinator.runner;
+
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The real network, without emulation.
+ *
+ * @param flags the JVM options that every fork needs.
+ */
+public record UnimpairedRunLink(List<String> flags) implements RunLink {
+    @Override
+    public List<String> jvmArguments(final PlannedRow row) {
+        return flags;
+    }
+
+    @Override
+    public void beforeFork(final PlannedRow row, final int round) {
+        // Nothing to set up.
+    }
+
+    @Override
+    public Map<String, String> afterFork() {
+        return Map.of();
+    }
+
+    @Override
+    public void close() {
+        // Nothing was opened.
+    }
+}

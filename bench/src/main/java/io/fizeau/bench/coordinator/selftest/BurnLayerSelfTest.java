@@ -1,0 +1,118 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.fork.load.ClientContext;
+import io.fizeau.bench.fork.load.ClosedLoop;
+import io.fizeau.bench.protocol.LoadSettings;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.PeerMonitor;
+import io.fizeau.bench.server.BenchmarkServer;
+import io.fizeau.bench.server.ServerSettings;
+import io.fizeau.bench.server.ServerThread;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A self-test that a layer which spins for 500 ns in each send raises the median round-trip time by that amount.
+ *
+ * <p>It uses {@code inproc}, whose round trip is shorter than the effect. Two connections to one server, with and
+ * without the layer, alternate in 10 ms slices in this JVM, and the median over the pairs decides. Separate forks
+ * would not do: on a virtual machine, CPU placement moved the round trip from 0.2 to 0.7 us within seconds, which
+ * exceeds the effect. Such drift cancels out within a pair.
+ */
+final class BurnLayerSelfTest extends SelfTest {
+    private static final int BURNED_NS = 500;
+    private static final int TOLERANCE_NS = 50;
+    private static final String TRANSPORT = "inproc";
+    private static final int MESSAGE_BYTES = 32;
+    private static final int PAIRS = 150;
+    /** The first pairs run code that is not yet compiled. */
+    private static final int WARMUP_PAIRS = 50;
+
+    private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final double MEDIAN = 50;
+    private static final double P10 = 10;
+    private static final double P90 = 90;
+
+    BurnLayerSelfTest() {
+        super("burn", "a layer that spins for " + BURNED_NS + " ns in each send, in this JVM", Duration.ofSeconds(5));
+    }
+
+    @Override
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+        final double[] increasesNs = runner.runInProcess(BurnLayerSelfTest::measure);
+        return List.of(Expectation.within(BURNED_NS, TOLERANCE_NS, "ns")
+                .evaluate(
+                        name(),
+                        "increase of the closed-loop p50 over " + TRANSPORT,
+                        percentile(increasesNs, MEDIAN),
+                        "over " + increasesNs.length + " pairs of slices, p10 "
+                                + Expectation.format(percentile(increasesNs, P10), "") + ", p90 "
+                                + Expectation.format(percentile(increasesNs, P90), "ns")));
+    }
+
+    /** Returns, for each pair of slices, the median with the layer minus the median without it. */
+    private static double[] measure() {
+        final Transports transports = Transports.installed();
+        final ConfiguredTransport plain = transports.resolve(TRANSPORT);
+        final ConfiguredTransport delayed =
+                transports.resolve(TRANSPORT + "+burn?" + BurnLayer.NS.name() + '=' + BURNED_NS);
+        final CpuSet allowed = CpuAffinity.allowed();
+        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, allowed);
+        final ServerSettings settings = ServerSettings.forMeasurement(placement.server(), allowed, IdleMode.SPIN);
+        final LoadSettings load = new LoadSettings(MESSAGE_BYTES, plain.guarantees(), settings.idle(), TIMEOUT_NS);
+        try (BenchmarkServer server = ServerThread.start(plain, plain.loopbackAddress(), settings);
+                Node plainNode = plain.open(NodeContext.named("client", error -> {}));
+                Node burnNode = delayed.open(NodeContext.named("client-burning", error -> {}));
+                ClosedLoop plainLoop = new ClosedLoop(new ClientContext(
+                        plainNode, server.address(), ThreadingMode.CALLER, load, 1, PeerMonitor.NONE));
+                ClosedLoop burnLoop = new ClosedLoop(new ClientContext(
+                        burnNode, server.address(), ThreadingMode.CALLER, load, 2, PeerMonitor.NONE))) {
+            placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
+            return runPairs(plainLoop, burnLoop);
+        } finally {
+            CpuAffinity.set(allowed);
+        }
+    }
+
+    private static double[] runPairs(final ClosedLoop plainLoop, final ClosedLoop burnLoop) {
+        final double[] increasesNs = new double[PAIRS];
+        plainLoop.begin(MessageCheck.SEQUENCE);
+        burnLoop.begin(MessageCheck.SEQUENCE);
+        for (int pair = -WARMUP_PAIRS; pair < PAIRS; pair++) {
+            final double plainNs = sliceMedianNs(plainLoop);
+            final double burningNs = sliceMedianNs(burnLoop);
+            if (pair >= 0) {
+                increasesNs[pair] = burningNs - plainNs;
+            }
+        }
+        plainLoop.endPhase();
+        burnLoop.endPhase();
+        return increasesNs;
+    }
+
+    private static double sliceMedianNs(final ClosedLoop loop) {
+        final long startNs = System.nanoTime();
+        do {
+            loop.recordedRoundTrip();
+        } while (System.nanoTime() - startNs < SLICE_NS);
+        return loop.takeServiceTimes().percentileNs(MEDIAN);
+    }
+
+    static double percentile(final double[] values, final double percent) {
+        final double[] sorted = values.clone();
+        Arrays.sort(sorted);
+        return sorted[(int) Math.min(sorted.length - 1, sorted.length * percent / 100)];
+    }
+}

@@ -1,0 +1,116 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.common.stall.StallWindow;
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.StallMetrics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A comparison of an open loop's stalled fraction with that of two plain spinning threads on the same CPUs. An excess
+ * shows that the harness's own threads preempt the measurement. Needs an idle machine. Stateless.
+ */
+final class IdleStallsSelfTest extends SelfTest {
+    /** The name prefix, which the transport follows. */
+    static final String NAME = "idle-stalls";
+
+    private static final int PAIRS = 5;
+    private static final Duration DURATION = Duration.ofSeconds(2);
+    private static final Duration SPINNER_WARM_UP = Duration.ofSeconds(1);
+    private static final Duration PAIR_DURATION = Duration.ofSeconds(18);
+    private static final double TOLERANCE_POINTS = 1;
+    private static final double PERCENT = 100;
+    private static final String METRIC = "stalled fraction above that of two spinning threads";
+
+    private final String transport;
+
+    IdleStallsSelfTest(final String transport) {
+        super(
+                NAME + '/' + transport,
+                "stalls at 10k msg/s compared with two spinning threads",
+                PAIR_DURATION.multipliedBy(PAIRS));
+        this.transport = transport;
+    }
+
+    @Override
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed());
+        if (placement.server().isEmpty()) {
+            return List.of(SelfTestOutcome.skipped(name(), METRIC, "requires two cores"));
+        }
+        final PlannedRow row = ForkSeries.openLoop("transport=" + transport, "rate=10000");
+        final JmhArguments jmh = JmhArguments.parse(List.of("-i", "1", "-r", DURATION.toMillis() + "ms"));
+        final double[] excessPoints = new double[PAIRS];
+        final List<String> pairs = new ArrayList<>();
+        for (int pair = 0; pair < PAIRS; pair++) {
+            final SelfTestForkResult fork =
+                    runner.run(NAME + '-' + transport, List.of(row), 1, jmh).first(row);
+            final double forkPercent = PERCENT * fork.stalledFraction();
+            final double spinnersPercent = PERCENT * runner.runInProcess(() -> stalledFractionOfSpinners(placement));
+            if (!fork.result().getSecondaryResults().containsKey(StallMetrics.FRACTION)
+                    || Double.isNaN(spinnersPercent)) {
+                return List.of(SelfTestOutcome.skipped(name(), METRIC, "stalls are not detected for this setup"));
+            }
+            excessPoints[pair] = forkPercent - spinnersPercent;
+            pairs.add(String.format(
+                    Locale.ROOT, "%.1f/%.1f %% (%s)", forkPercent, spinnersPercent, NumberFormats.duration((double)
+                            fork.latency(IterationMetrics.RESPONSE).percentileNs(99))));
+        }
+        // The stalls are the result, so they must not excuse a failure.
+        runner.resetNoise();
+        return List.of(evaluate(excessPoints, "fork/spinners (raw p99): " + String.join(", ", pairs)));
+    }
+
+    SelfTestOutcome evaluate(final double[] excessPoints, final String note) {
+        final double median = Arrays.stream(excessPoints).sorted().toArray()[excessPoints.length / 2];
+        final SelfTestOutcome outcome =
+                Expectation.within(0, TOLERANCE_POINTS, "points").evaluate(name(), METRIC, median, note);
+        return median < -TOLERANCE_POINTS ? outcome.undetermined("the machine was not idle") : outcome;
+    }
+
+    /** Returns the fraction of the time in which either of two pinned threads was stalled, or NaN if it is unknown. */
+    static double stalledFractionOfSpinners(final CpuPlacement placement) {
+        final long startNs = System.nanoTime() + SPINNER_WARM_UP.toNanos();
+        final long endNs = startNs + DURATION.toNanos();
+        final CompletableFuture<Optional<StallLog>> client =
+                spin(placement.client().orElseThrow(), endNs);
+        final CompletableFuture<Optional<StallLog>> server =
+                spin(placement.server().orElseThrow(), endNs);
+        return client.thenCombine(
+                        server,
+                        (first, second) -> first.flatMap(clientLog ->
+                                        second.map(serverLog -> StallLog.union(clientLog, serverLog, true)))
+                                .map(log -> new StallWindow(log, startNs, endNs).stalledFraction())
+                                .orElse(Double.NaN))
+                .join();
+    }
+
+    private static CompletableFuture<Optional<StallLog>> spin(final int cpu, final long endNs) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    CpuAffinity.set(CpuSet.of(cpu));
+                    try (StallDetector detector = StallDetector.open()) {
+                        long nowNs;
+                        do {
+                            nowNs = System.nanoTime();
+                            detector.heartbeat(nowNs);
+                        } while (nowNs - endNs < 0);
+                        return detector.drain();
+                    }
+                },
+                task -> new Thread(task, "spinner-" + cpu).start());
+    }
+}

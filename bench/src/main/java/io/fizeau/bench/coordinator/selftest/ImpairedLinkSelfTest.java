@@ -1,0 +1,175 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.coordinator.doctor.LinkJvm;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.Links;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/**
+ * A self-test that sends plain socket traffic over an impaired link, with a known expected result. Each available link
+ * is probed in its own network namespace; an unavailable one is skipped.
+ */
+final class ImpairedLinkSelfTest extends SelfTest {
+    /** The drops among 20,000 datagrams at 1% loss and seed 42. */
+    static final int EXPECTED_DROPS = 212;
+
+    private static final int FIRST_DROP = 112;
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final String MS = "ms";
+    private static final String MBIT = "Mbit/s";
+
+    private final List<String> links;
+    private final String probeName;
+    private final List<LinkExpectation> expectations;
+
+    /**
+     * An expected result.
+     *
+     * @param extractor derives the measured value from the probe's values.
+     */
+    private record LinkExpectation(
+            String metric, Expectation expected, ToDoubleFunction<Map<String, Double>> extractor) {
+        /** Uses the probe's value with the given name. */
+        LinkExpectation(final String metric, final Expectation expected, final String name) {
+            this(metric, expected, values -> values.getOrDefault(name, Double.NaN));
+        }
+    }
+
+    private ImpairedLinkSelfTest(
+            final String name,
+            final String description,
+            final int plannedSeconds,
+            final List<String> links,
+            final String probeName,
+            final LinkExpectation... expectations) {
+        super(name, description, Duration.ofSeconds(plannedSeconds));
+        this.links = links;
+        this.probeName = probeName;
+        this.expectations = List.of(expectations);
+    }
+
+    static List<SelfTest> all() {
+        return List.of(
+                // Independent loss drops the same packets on every link.
+                new ImpairedLinkSelfTest(
+                        "link-drops",
+                        "20 000 datagrams at 1 % and seed 42",
+                        12,
+                        List.of("tun", "nft", "udp-proxy"),
+                        LinkSelfTestProbe.DROPS,
+                        new LinkExpectation("missing", Expectation.within(EXPECTED_DROPS, 0, "of 20000"), "missing"),
+                        new LinkExpectation("first missing", Expectation.within(FIRST_DROP, 0, ""), "first")),
+                // A one-way delay in each direction is added to a round trip twice.
+                new ImpairedLinkSelfTest(
+                        "link-delay",
+                        "10 ms each way, TCP ping-pong",
+                        4,
+                        List.of("tun"),
+                        LinkSelfTestProbe.DELAY,
+                        new LinkExpectation(
+                                "median round trip grows by", Expectation.withinPercent(20, 5, MS), "added.ms")),
+                // One lost segment costs one RTO (RFC 6298), whose minimum is pinned.
+                new ImpairedLinkSelfTest(
+                        "link-rto",
+                        "one dropped segment of a TCP ping-pong, RTO floor 200 ms",
+                        4,
+                        List.of("tun"),
+                        LinkSelfTestProbe.RTO,
+                        new LinkExpectation("slow responses", Expectation.within(1, 0, ""), "slow"),
+                        new LinkExpectation(
+                                "slowest response",
+                                new Expectation("200 to 230 ms", 215, 200, 230, MS, ""),
+                                "slowest.ms"),
+                        new LinkExpectation("RetransSegs grows by", Expectation.within(1, 0, ""), "retransmitted")),
+                // The limit applies to frames. Of 1514 bytes, 66 are headers for TCP with timestamps, and 42 for UDP.
+                new ImpairedLinkSelfTest(
+                        "link-rate",
+                        "a token bucket of 50 Mbit/s at MTU 1500",
+                        14,
+                        List.of("nft"),
+                        LinkSelfTestProbe.RATE,
+                        new LinkExpectation("TCP goodput", Expectation.withinPercent(47.8, 1, MBIT), "tcp.mbit"),
+                        new LinkExpectation("UDP goodput", Expectation.withinPercent(48.6, 1, MBIT), "udp.mbit")),
+                // Reno's goodput falls with the square root of the loss (M. Mathis et al., ACM CCR 27(3), 1997).
+                new ImpairedLinkSelfTest(
+                        "link-reno",
+                        "reno over RTT 20 ms at 0.05 to 1 % loss",
+                        90,
+                        List.of("tun"),
+                        LinkSelfTestProbe.RENO,
+                        new LinkExpectation(
+                                "slope of goodput over loss, log-log",
+                                Expectation.within(-0.50, 0.06, ""),
+                                ImpairedLinkSelfTest::slope)));
+    }
+
+    @Override
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+        final List<SelfTestOutcome> outcomes = new ArrayList<>();
+        for (final String link : links) {
+            final LinkKind kind = Links.named(link);
+            final Availability availability = runner.runInProcess(kind::availability);
+            if (availability.isAvailable()) {
+                final Map<String, Double> values = runner.runInProcess(() -> runProbe(kind));
+                final String note = formatLossPoints(values);
+                expectations.forEach(expectation -> outcomes.add(expectation.expected.evaluate(
+                        name(), link + ": " + expectation.metric, expectation.extractor.applyAsDouble(values), note)));
+            } else {
+                outcomes.add(SelfTestOutcome.skipped(name(), link, availability.reason()));
+            }
+        }
+        return outcomes;
+    }
+
+    /** Returns the least-squares slope of log goodput over log loss. */
+    private static double slope(final Map<String, Double> values) {
+        double n = 0;
+        double sumX = 0;
+        double sumY = 0;
+        double sumXx = 0;
+        double sumXy = 0;
+        for (final Map.Entry<String, Double> point : values.entrySet()) {
+            final double x =
+                    Math.log(Double.parseDouble(point.getKey().substring(LinkSelfTestProbe.LOSS_PREFIX.length())));
+            final double y = Math.log(point.getValue());
+            n++;
+            sumX += x;
+            sumY += y;
+            sumXx += x * x;
+            sumXy += x * y;
+        }
+        return (n * sumXy - sumX * sumY) / (n * sumXx - sumX * sumX);
+    }
+
+    /** Formats the goodput at each loss rate; empty for other probes. */
+    private static String formatLossPoints(final Map<String, Double> values) {
+        return values.entrySet().stream()
+                .filter(point -> point.getKey().startsWith(LinkSelfTestProbe.LOSS_PREFIX))
+                .map(point -> point.getKey().substring(LinkSelfTestProbe.LOSS_PREFIX.length()) + " %: "
+                        + Expectation.format(point.getValue(), MBIT))
+                .collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Runs the probe in a separate JVM, and returns its values by name in output order.
+     *
+     * @throws io.fizeau.core.error.TransportException with the error of that JVM.
+     */
+    private Map<String, Double> runProbe(final LinkKind kind) {
+        final Map<String, Double> values = new LinkedHashMap<>();
+        for (final String line : LinkJvm.run(kind, LinkSelfTestProbe.class, probeName, TIMEOUT)) {
+            final String[] fields = line.split(" ", -1);
+            if (fields.length == 2 && fields[1].matches("-?\\d+\\.\\d+")) {
+                values.put(fields[0], Double.valueOf(fields[1]));
+            }
+        }
+        return values;
+    }
+}

@@ -1,0 +1,70 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.load.OpenLoop;
+import io.fizeau.bench.fork.load.PhaseReport;
+import io.fizeau.bench.protocol.MessageCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A self-test of Little's law: with a fixed number of messages in flight, throughput times mean latency equals that
+ * number, for any distribution. Throughput comes from a counter and latency from a histogram, so they share only
+ * the clock.
+ *
+ * <p>The mean service time of 100 us makes the client's time to send the next message negligible. The client runs
+ * in this JVM.
+ */
+final class LittlesLawSelfTest extends SelfTest {
+    private static final int[] WINDOWS = {1, 2, 4, 8, 16, 32, 64};
+    private static final String SERVICE = "exponential:100us";
+    private static final double TOLERANCE_PERCENT = 2;
+    private static final long WARMUP_NS = Duration.ofMillis(500).toNanos();
+    private static final long MEASUREMENT_NS = Duration.ofMillis(1_500).toNanos();
+    private static final double NS_PER_SECOND = 1e9;
+
+    LittlesLawSelfTest() {
+        super("window", "Little's law for windows of 1 to 64 messages, in this JVM", Duration.ofSeconds(13));
+    }
+
+    @Override
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+        return runner.runInProcess(this::measure);
+    }
+
+    private List<SelfTestOutcome> measure() {
+        final List<SelfTestOutcome> outcomes = new ArrayList<>();
+        final OpenLoopParams trial = OpenLoopParams.parse("10k", "constant", 1, "auto", "1s", 1);
+        try (BenchmarkFixture fixture = SelfTestFixtures.create(SERVICE);
+                OpenLoop loop = fixture.connectOpenLoop(trial)) {
+            run(loop, 1, WARMUP_NS);
+            for (final int window : WINDOWS) {
+                outcomes.add(evaluate(window, run(loop, window, MEASUREMENT_NS)));
+            }
+        }
+        return outcomes;
+    }
+
+    private SelfTestOutcome evaluate(final int window, final PhaseReport report) {
+        final double ratePerSecond = report.counts().accepted() * NS_PER_SECOND / report.elapsedNs();
+        final double meanNs = report.response().meanNs();
+        return Expectation.withinPercent(window, TOLERANCE_PERCENT, "")
+                .evaluate(
+                        name(),
+                        "rate * mean, " + window + " in flight",
+                        ratePerSecond * meanNs / NS_PER_SECOND,
+                        "rate " + Expectation.format(ratePerSecond, "/s") + ", mean "
+                                + Expectation.format(meanNs, "ns"));
+    }
+
+    private static PhaseReport run(final OpenLoop loop, final int window, final long durationNs) {
+        loop.begin(MessageCheck.SEQUENCE);
+        final long startNs = System.nanoTime();
+        while (System.nanoTime() - startNs < durationNs) {
+            loop.sendWindowed(window);
+        }
+        return loop.endPhase();
+    }
+}

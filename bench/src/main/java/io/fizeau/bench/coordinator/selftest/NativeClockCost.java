@@ -1,0 +1,9 @@
+package io.fizeau.bench.coordinator.selftest;
+
+/**
+ * The result of the C loop.
+ *
+ * @param costNs the nanoseconds per clock read.
+ * @param error the reason why there is no result, or empty.
+ */
+record NativeClockCost(double costNs, String error) {}

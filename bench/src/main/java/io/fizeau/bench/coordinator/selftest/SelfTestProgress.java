@@ -1,0 +1,142 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.progress.ProgressListener;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A display of the current self-test and the remaining time: one redrawn line on an interactive terminal, and
+ * otherwise one line per self-test. Used by one thread.
+ */
+public final class SelfTestProgress implements ProgressListener {
+    private static final String CLEAR_LINE = "\r\033[K";
+
+    private final Terminal terminal;
+    private final LongSupplier clockNs;
+    private List<SelfTest> selfTests = List.of();
+    private int current;
+    private long currentStartNs;
+    private int forks;
+
+    @Nullable
+    String lastFailure; // Reset at the start of each fork series.
+
+    /**
+     * Creates the display.
+     *
+     * @param clockNs a monotonic clock in nanoseconds.
+     */
+    public SelfTestProgress(final Terminal terminal, final LongSupplier clockNs) {
+        this.terminal = terminal;
+        this.clockNs = clockNs;
+    }
+
+    void onSelfTests(final List<SelfTest> all) {
+        selfTests = List.copyOf(all);
+    }
+
+    void onSelfTest(final int index) {
+        current = index;
+        currentStartNs = clockNs.getAsLong();
+        forks = 0;
+        show("", true);
+    }
+
+    void onForks(final int count) {
+        forks = count;
+        lastFailure = null;
+    }
+
+    /** Returns the estimated time of the unfinished self-tests. */
+    Duration remainingTime() {
+        Duration remaining = Duration.ZERO;
+        for (int i = current; i < selfTests.size(); i++) {
+            remaining = remaining.plus(selfTests.get(i).plannedTime());
+        }
+        final Duration elapsed = Duration.ofNanos(clockNs.getAsLong() - currentStartNs);
+        final Duration planned =
+                selfTests.isEmpty() ? Duration.ZERO : selfTests.get(current).plannedTime();
+        return remaining.minus(elapsed.compareTo(planned) < 0 ? elapsed : planned);
+    }
+
+    @Override
+    public void onStep(final String description) {
+        show(description, false);
+    }
+
+    @Override
+    public void onDetail(final String description) {
+        show(description, false);
+    }
+
+    @Override
+    public void onNote(final String line) {
+        erase();
+        terminal.out().println(line);
+        terminal.out().flush();
+    }
+
+    @Override
+    public void onFork(final int index, final int round, final PlannedRow fork) {
+        show("fork " + (index + 1) + '/' + forks + ' ' + fork, false);
+    }
+
+    @Override
+    public void onResult(final PlannedRow fork, final String metric, final double value, final String unit) {
+        // The self-test reports its own outcome.
+    }
+
+    @Override
+    public void onFailure(final PlannedRow fork, final String reason) {
+        lastFailure = fork + ": " + reason;
+    }
+
+    @Override
+    public void onRound(final int round) {
+        // Nothing to show.
+    }
+
+    @Override
+    public void close() {
+        erase();
+        terminal.out().flush();
+    }
+
+    private void show(final String detail, final boolean isNewSelfTest) {
+        if (selfTests.isEmpty() || !(isNewSelfTest || terminal.isInteractive())) {
+            return;
+        }
+        final SelfTest selfTest = selfTests.get(current);
+        final String line = String.format(
+                Locale.ROOT,
+                "[%d/%d, %s left] %s: %s%s",
+                current + 1,
+                selfTests.size(),
+                format(remainingTime()),
+                selfTest.name(),
+                selfTest.description(),
+                detail.isEmpty() ? "" : " (" + detail + ')');
+        erase();
+        terminal.out().print(terminal.truncate(line));
+        if (!terminal.isInteractive()) {
+            terminal.out().println();
+        }
+        terminal.out().flush();
+    }
+
+    private void erase() {
+        if (terminal.isInteractive()) {
+            terminal.out().print(CLEAR_LINE);
+        }
+    }
+
+    private static String format(final Duration duration) {
+        final long seconds = Math.max(0, duration.toSeconds());
+        return seconds < 60 ? seconds + " s" : String.format(Locale.ROOT, "%d m %02d s", seconds / 60, seconds % 60);
+    }
+}

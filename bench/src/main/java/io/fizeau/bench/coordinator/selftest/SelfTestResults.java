@@ -1,0 +1,40 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.FindingCategory;
+import io.fizeau.results.validity.Validity;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The evaluated results of a self-test's run. Immutable. */
+record SelfTestResults(Run run) {
+    static SelfTestResults of(final Path folder) {
+        return new SelfTestResults(RunReader.read(folder));
+    }
+
+    Stream<Finding> findings() {
+        return run.rows().stream().flatMap(row -> Validity.of(run, row).findings().stream());
+    }
+
+    /** Returns the warnings about noise. */
+    List<String> noiseWarnings() {
+        return findings()
+                .filter(finding -> finding.kind().category() == FindingCategory.NOISE)
+                .map(Finding::text)
+                .toList();
+    }
+
+    /** Returns whether any open-loop row reports a latency. */
+    public boolean reportsLatency() {
+        return run.rows().stream()
+                .filter(OpenLoopMetrics::isOpenLoop)
+                .anyMatch(row -> Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
+                        .anyMatch(metric -> MetricValue.of(row, metric).isPresent()));
+    }
+}

@@ -1,0 +1,81 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.jmh.IterationMetrics;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A check against coordinated omission, with a server that stalls for 200 ms in every 1.2 s. In an open loop, a sixth
+ * of the messages arrive during a stall and wait for its remainder, uniformly from 0 to 200 ms. The p-quantile is
+ * therefore {@code 200 ms * (1 - 6 * (1 - p))}. A closed loop sends nothing during a stall, and sees only one slow
+ * message per stall.
+ */
+final class StallingServerSelfTest extends SelfTest {
+    private static final String SERVICE = "stall:200ms/1200ms";
+    private static final double STALL_MS = 200;
+    private static final double PERIOD_MS = 1_200;
+    private static final double TOLERANCE_MS = 3;
+    private static final double[] PERCENTILES = {90, 99, 99.9};
+    private static final double HUNDRED = 100;
+    private static final double NS_PER_MS = 1e6;
+    private static final double NS_PER_US = 1e3;
+    /**
+     * The allowed change of the closed-loop p99: under 1% of the open-loop value, and about one scheduler time slice.
+     */
+    private static final double CLOSED_LOOP_TOLERANCE_US = 1_000;
+
+    private static final Duration PERIOD = Duration.ofMillis((long) PERIOD_MS);
+    private static final Duration OPEN_LOOP_DURATION = PERIOD.multipliedBy(10);
+    private static final Duration CLOSED_LOOP_DURATION = PERIOD.multipliedBy(4);
+
+    StallingServerSelfTest() {
+        super("stall", "a server that stalls 200 ms in every 1.2 s, at 2 000/s", Duration.ofSeconds(33));
+    }
+
+    @Override
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+        final PlannedRow openLoopRow = ForkSeries.openLoop("rate=2000", "arrivals=constant", "service=" + SERVICE);
+        final LatencyDistribution response = runner.run(
+                        ForkSeries.singleFork(name() + "-open", openLoopRow, PERIOD, OPEN_LOOP_DURATION))
+                .first(openLoopRow)
+                .latency(IterationMetrics.RESPONSE);
+        final PlannedRow stalled = ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "service=" + SERVICE);
+        final PlannedRow plain = ForkSeries.closedLoop(SelfTestFixtures.TRANSPORT, 1, "service=none");
+        final ForkSeriesResults closed = runner.run(
+                new ForkSeries(name() + "-closed", List.of(stalled, plain), 1, PERIOD, 1, CLOSED_LOOP_DURATION));
+        final double stalledUs = closedP99Us(closed, stalled);
+        final double plainUs = closedP99Us(closed, plain);
+        return List.of(
+                evaluateOpenLoop(response, PERCENTILES[0]),
+                evaluateOpenLoop(response, PERCENTILES[1]),
+                evaluateOpenLoop(response, PERCENTILES[2]),
+                Expectation.within(0, CLOSED_LOOP_TOLERANCE_US, "us")
+                        .evaluate(
+                                name(),
+                                "change of closed p99",
+                                stalledUs - plainUs,
+                                "p99 with stalls " + stalledUs + " us, without " + plainUs + " us"));
+    }
+
+    /** Returns the expected response time at a percentile, if the stalls are the only delay. */
+    static double expectedMs(final double percentile) {
+        final double stalledFraction = STALL_MS / PERIOD_MS;
+        final double tailFraction = (HUNDRED - percentile) / HUNDRED;
+        return Math.max(0, STALL_MS * (1 - tailFraction / stalledFraction));
+    }
+
+    private SelfTestOutcome evaluateOpenLoop(final LatencyDistribution response, final double percentile) {
+        return Expectation.within(expectedMs(percentile), TOLERANCE_MS, "ms")
+                .evaluate(
+                        name(),
+                        "open p" + Expectation.format(percentile, ""),
+                        response.percentileNs(percentile) / NS_PER_MS,
+                        "");
+    }
+
+    private static double closedP99Us(final ForkSeriesResults results, final PlannedRow row) {
+        return results.first(row).latency(IterationMetrics.SERVICE).percentileNs(PERCENTILES[1]) / NS_PER_US;
+    }
+}

@@ -1,0 +1,98 @@
+package io.fizeau.bench.coordinator.selftest;
+
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.LatencyResult;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.metric.WarmUpMetrics;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.openjdk.jmh.results.IterationResult;
+
+/**
+ * A comparison of the quick profile's round-trip p50 with that of the same fork 30 s later. The reference is the range
+ * of ten iterations, because the host's speed changes within a fork. Stateless.
+ */
+final class WarmUpSelfTest extends SelfTest {
+    /** The name prefix, which the transport follows. */
+    static final String NAME = "warm-up";
+
+    private static final int WARM_SECONDS = 30;
+    private static final int REFERENCE_SECONDS = 10;
+    private static final Duration PLANNED_TIME = Duration.ofSeconds(48);
+    private static final double TOLERANCE_PERCENT = 10;
+    private static final double NS_PER_US = 1e3;
+    private static final String METRIC = "raw p50 RTT";
+
+    private final String transport;
+
+    WarmUpSelfTest(final String transport) {
+        super(NAME + '/' + transport, "p50 of the quick profile compared with 30 s of warm-up", PLANNED_TIME);
+        this.transport = transport;
+    }
+
+    /** Returns a self-test for each registered transport that runs between processes. */
+    static List<SelfTest> forAllTransports() {
+        final Transports registry = Transports.installed();
+        return registry.transports().keySet().stream()
+                .filter(name -> registry.resolve(name).guarantees().has(Guarantee.CROSSES_PROCESSES))
+                .<SelfTest>map(WarmUpSelfTest::new)
+                .toList();
+    }
+
+    @Override
+    public List<SelfTestOutcome> run(final SelfTestRunner runner) {
+        final ConfiguredTransport configured = Transports.installed().resolve(transport);
+        if (!configured.availability().isAvailable()) {
+            return List.of(SelfTestOutcome.skipped(
+                    name(), METRIC, configured.availability().reason()));
+        }
+        final PlannedRow row = ForkSeries.closedLoop(transport, 1);
+        final JmhArguments jmh =
+                JmhArguments.parse(List.of("-i", Integer.toString(WARM_SECONDS + REFERENCE_SECONDS), "-r", "1s"));
+        final List<IterationResult> iterations = runner.run(NAME + '-' + transport, List.of(row), 1, jmh)
+                .first(row)
+                .iterations();
+        // Stalls hardly move a median, so they must not excuse a failure.
+        runner.resetNoise();
+        final IterationResult quick = iterations.get(0);
+        return List.of(evaluate(
+                p50Us(quick),
+                WarmUpMetrics.isUnsettled(score(quick, WarmUpMetrics.TIMED_OUT), score(quick, WarmUpMetrics.JIT)),
+                iterations.stream()
+                        .skip(WARM_SECONDS)
+                        .mapToDouble(WarmUpSelfTest::p50Us)
+                        .toArray()));
+    }
+
+    SelfTestOutcome evaluate(final double quickUs, final boolean isUnsettled, final double[] warmUs) {
+        final double[] sortedUs = Arrays.stream(warmUs).sorted().toArray();
+        final String ratio = Expectation.format(quickUs / sortedUs[sortedUs.length / 2], "") + " times the warm median";
+        final SelfTestOutcome outcome = Expectation.betweenWithPercent(
+                        sortedUs[0], sortedUs[sortedUs.length - 1], TOLERANCE_PERCENT, "us")
+                .evaluate(name(), METRIC, quickUs, isUnsettled ? ratio + ", marked as unsettled" : ratio);
+        if (outcome.verdict() == SelfTestVerdict.OK) {
+            return outcome;
+        }
+        if (isUnsettled) {
+            return outcome.undetermined("the harness reports this as an unsettled warm-up");
+        }
+        return quickUs < sortedUs[0] ? outcome.undetermined("the host or the JVM became slower") : outcome;
+    }
+
+    private static double p50Us(final IterationResult iteration) {
+        final LatencyResult service =
+                (LatencyResult) iteration.getSecondaryResults().get(IterationMetrics.SERVICE);
+        return service == null ? Double.NaN : service.distribution().percentileNs(50) / NS_PER_US;
+    }
+
+    private static double score(final IterationResult iteration, final String label) {
+        return iteration.getSecondaryResults().containsKey(label)
+                ? iteration.getSecondaryResults().get(label).getScore()
+                : Double.NaN;
+    }
+}

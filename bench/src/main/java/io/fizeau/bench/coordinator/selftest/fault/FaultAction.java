@@ -1,0 +1,17 @@
+package io.fizeau.bench.coordinator.selftest.fault;
+
+/** The way in which the sending thread is delayed. */
+public enum FaultAction {
+    /** No delay. */
+    NONE,
+    /** A send spins on the clock. */
+    SPIN,
+    /** A send spins when a timer has expired, however few messages were sent since the last pause. */
+    TIMER,
+    /** A send parks its thread. */
+    SLEEP,
+    /** A send triggers a full stop-the-world collection. */
+    GC,
+    /** A background thread spins on the sender's CPU for as long as the connection is open. */
+    THREAD
+}

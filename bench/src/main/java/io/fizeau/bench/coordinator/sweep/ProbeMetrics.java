@@ -1,0 +1,61 @@
+package io.fizeau.bench.coordinator.sweep;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.jmh.IterationMetrics;
+import io.fizeau.bench.jmh.LatencyResult;
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * The metrics of one open-loop fork.
+ *
+ * @param achievedPerSecond the send rate in the measurement interval.
+ * @param response the latency from the intended send time to the response.
+ * @param scheduleLag the schedule lag.
+ * @param scheduled the number of scheduled messages.
+ * @param accepted the number that the transport accepted.
+ * @param lost the number of accepted messages without a response.
+ * @param corrupt the number of corrupt responses.
+ * @param duplicated the number of duplicate responses.
+ * @param reordered the number of out-of-order responses.
+ */
+record ProbeMetrics(
+        double achievedPerSecond,
+        LatencyDistribution response,
+        LatencyDistribution scheduleLag,
+        double scheduled,
+        double accepted,
+        double lost,
+        double corrupt,
+        double duplicated,
+        double reordered) {
+
+    static ProbeMetrics of(final RunResult result) {
+        return new ProbeMetrics(
+                result.getPrimaryResult().getScore(),
+                latency(result, IterationMetrics.RESPONSE),
+                latency(result, IterationMetrics.SCHEDULE_LAG),
+                count(result, "scheduled"),
+                count(result, "accepted"),
+                count(result, "lost"),
+                count(result, "corrupt"),
+                count(result, "duplicated"),
+                count(result, "reordered"));
+    }
+
+    private static LatencyDistribution latency(final RunResult result, final String label) {
+        if (result.getSecondaryResults().get(label) instanceof LatencyResult latency) {
+            return latency.distribution();
+        }
+        throw new TransportException(
+                NextStep.FAIL_RUN,
+                "the fork recorded no latencies because no message was scheduled; use a longer --time");
+    }
+
+    private static double count(final RunResult result, final String kind) {
+        final Result<?> found = result.getSecondaryResults().get("messages:" + kind);
+        return found == null ? 0 : found.getScore();
+    }
+}

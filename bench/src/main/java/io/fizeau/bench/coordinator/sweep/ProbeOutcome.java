@@ -1,0 +1,18 @@
+package io.fizeau.bench.coordinator.sweep;
+
+import java.util.Locale;
+
+/** The outcome of one sweep probe. */
+enum ProbeOutcome {
+    /** The rate was sustained and every SLO was met. */
+    PASS,
+    /** The rate was not sustained, or an SLO was violated. */
+    FAIL,
+    /** A percentile has too few samples for a decision. */
+    INCONCLUSIVE;
+
+    /** Returns the name used in a fork's notes. */
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,25 @@
+package io.fizeau.bench.coordinator.sweep;
+
+/**
+ * The bounds of the max sustainable rate.
+ *
+ * @param sustainedPerSecond the highest rate that passed all its probes; 0 if none did.
+ * @param failedPerSecond the lowest rate that failed all its probes and above which none passed; NaN if there is
+ *     none.
+ * @param state the state of the search.
+ */
+record RateBracket(double sustainedPerSecond, double failedPerSecond, SearchState state) {
+    /** The state of a rate search. */
+    enum SearchState {
+        /** The bracket has the requested precision. */
+        FOUND,
+        /** Probes of the same rate disagreed or were inconclusive, so the bracket is wider than requested. */
+        INCONSISTENT,
+        /** No rate passed all its probes. */
+        NONE_SUSTAINED,
+        /** The max rate that can be offered was sustained. */
+        NO_LIMIT,
+        /** The search was stopped. */
+        UNFINISHED
+    }
+}

@@ -1,0 +1,72 @@
+package io.fizeau.bench.coordinator.sweep;
+
+import io.fizeau.core.error.TransportException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An SLO: an upper limit on a response time percentile. Immutable.
+ *
+ * @param name such as {@code p99}.
+ * @param percent such as 99; 100 for the max.
+ * @param limitNs the limit in nanoseconds.
+ * @param text the original text.
+ */
+public record SloLimit(String name, double percent, long limitNs, String text) {
+    /** A lost message is recorded with the deadline as its latency, so a higher limit would not detect loss. */
+    private static final long MAX_LIMIT_NS = 1_000_000_000;
+
+    private static final List<String> PERCENTILE_NAMES = List.of("p50", "p90", "p99", "p99.9", "p99.99", "max");
+    private static final Map<String, Long> UNIT_NS =
+            Map.of("ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L);
+    private static final Pattern SYNTAX = Pattern.compile("([^=]*)=(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s)");
+
+    /**
+     * Parses limits, preserving their order.
+     *
+     * @param texts such as {@code p99=100us}.
+     * @throws TransportException if a limit is malformed or a percentile occurs twice.
+     */
+    public static List<SloLimit> parse(final List<String> texts) {
+        final List<SloLimit> limits = new ArrayList<>();
+        for (final String text : texts) {
+            final SloLimit limit = parse(text);
+            if (limits.stream().anyMatch(other -> other.name.equals(limit.name))) {
+                throw TransportException.badRequest("--slo names " + limit.name + " twice");
+            }
+            limits.add(limit);
+        }
+        return List.copyOf(limits);
+    }
+
+    /** Returns whether the limit applies to the max response time. */
+    boolean isMax() {
+        return percent == 100;
+    }
+
+    private static SloLimit parse(final String text) {
+        final Matcher matcher = SYNTAX.matcher(text);
+        if (!matcher.matches()) {
+            throw invalidSlo(text, "expected a percentile and a time with a unit (ns, us, ms or s), such as p99=100us");
+        }
+        final String name = matcher.group(1);
+        if (!PERCENTILE_NAMES.contains(name)) {
+            throw invalidSlo(text, "the known percentiles are " + String.join(", ", PERCENTILE_NAMES));
+        }
+        final double percent = name.equals("max") ? 100 : Double.parseDouble(name.substring(1));
+        final BigDecimal ns = new BigDecimal(matcher.group(2))
+                .multiply(BigDecimal.valueOf(UNIT_NS.getOrDefault(matcher.group(3), 1L)));
+        if (ns.signum() <= 0 || ns.compareTo(BigDecimal.valueOf(MAX_LIMIT_NS)) > 0) {
+            throw invalidSlo(text, "the time must be more than 0 and at most 1s, the message deadline");
+        }
+        return new SloLimit(name, percent, ns.longValue(), text);
+    }
+
+    private static TransportException invalidSlo(final String text, final String reason) {
+        return TransportException.badRequest("--slo " + text + " is not allowed: " + reason);
+    }
+}

@@ -1,0 +1,360 @@
+package io.fizeau.bench.coordinator.sweep;
+
+import io.fizeau.bench.coordinator.plan.JmhArguments;
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.bench.coordinator.plan.Profile;
+import io.fizeau.bench.coordinator.progress.SweepProgress;
+import io.fizeau.bench.coordinator.runfolder.BracketEntry;
+import io.fizeau.bench.coordinator.runfolder.RunFolder;
+import io.fizeau.bench.coordinator.runfolder.SweepEntry;
+import io.fizeau.bench.coordinator.runner.ForkLaunch;
+import io.fizeau.bench.coordinator.runner.ForkOutcome;
+import io.fizeau.bench.coordinator.runner.ForkRunner;
+import io.fizeau.bench.coordinator.runner.GracefulShutdown;
+import io.fizeau.bench.coordinator.runner.RunLink;
+import io.fizeau.bench.coordinator.runner.RunMetadata;
+import io.fizeau.bench.coordinator.runner.RunOutcome;
+import io.fizeau.bench.coordinator.runner.RunRecorder;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.Guarantee;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import org.openjdk.jmh.results.RunResult;
+
+/**
+ * Runs a rate sweep in steps. In each step, every transport with an unfinished search runs one probe in its own fork.
+ * The order is shuffled by the seed, so that a period of host noise does not bias one transport. Results are persisted
+ * before the next fork starts. Not thread-safe.
+ */
+public final class SweepRunner {
+    /** The key of the fork note that holds the probe's outcome. */
+    private static final String VERDICT_NOTE = "sweep";
+
+    private final SweepPlan plan;
+    private final RunMetadata metadata;
+    private final RunLink link;
+    private final Map<String, ForkLaunch> launches;
+    private final SweepProgress progress;
+    private final GracefulShutdown interruption;
+    private final Map<PlannedRow, RowSweep> rowSweeps = new LinkedHashMap<>();
+    private long elapsedNs; // written by probe
+    private int probeCount; // written by probe
+
+    /**
+     * Creates a sweep.
+     *
+     * @param metadata the run metadata for the manifest.
+     * @param link the link that the forks use.
+     * @param launches the launch configuration by variant name.
+     * @param interruption signals an early stop.
+     */
+    public SweepRunner(
+            final SweepPlan plan,
+            final RunMetadata metadata,
+            final RunLink link,
+            final Map<String, ForkLaunch> launches,
+            final SweepProgress progress,
+            final GracefulShutdown interruption) {
+        this.link = link;
+        this.launches = launches;
+        this.plan = plan;
+        this.metadata = metadata;
+        this.progress = progress;
+        this.interruption = interruption;
+        plan.rows().rows().forEach(row -> rowSweeps.put(row, new RowSweep(row, plan, criterion(row))));
+    }
+
+    /**
+     * Runs the sweep until it completes or is interrupted.
+     *
+     * @param folder the run folder; its manifest is consistent at all times.
+     * @return the outcome; a transport that sustained no rate counts as failed.
+     */
+    public RunOutcome run(final RunFolder folder) {
+        final RunRecorder record = new RunRecorder(folder, plan.rows(), metadata);
+        record.onSweep(toManifest());
+        int step = 0;
+        for (List<PlannedRow> unfinished = unfinishedRows();
+                !unfinished.isEmpty() && !isStopped(record);
+                unfinished = unfinishedRows()) {
+            final List<PlannedRow> order = plan.rows().with(unfinished, 1).order(step).stream()
+                    .flatMap(List::stream)
+                    .toList();
+            for (int position = 0; position < order.size() && !isStopped(record); position++) {
+                probe(folder, record, order.get(position), step, position);
+            }
+            if (!isStopped(record)) {
+                record.onRoundEnd();
+            }
+            step++;
+        }
+        final boolean isComplete = !isStopped(record);
+        if (isComplete) {
+            progress.onStep("probing the host again");
+            metadata.probes().runAfter();
+        }
+        record.onSweep(toManifest());
+        record.finish(
+                isComplete,
+                isComplete ? "" : RunRecorder.stopReason(record.forkCount() + " forks", record.writeError()));
+        final long failedRowCount = rowSweeps.values().stream()
+                .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
+                .count();
+        return new RunOutcome(!isStopped(record), record.writeError(), failedRowCount);
+    }
+
+    private boolean isStopped(final RunRecorder record) {
+        return interruption.isRequested() || !record.writeError().isEmpty();
+    }
+
+    private List<PlannedRow> unfinishedRows() {
+        return rowSweeps.entrySet().stream()
+                .filter(entry -> entry.getValue().nextRate().isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void probe(
+            final RunFolder folder,
+            final RunRecorder record,
+            final PlannedRow base,
+            final int step,
+            final int position) {
+        final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(base));
+        final double rate = rowSweep.nextRate().orElseThrow();
+        final Duration duration = rowSweep.durationAt(rate);
+        final PlannedRow row = rowSweep.rowAt(rate);
+        progress.onRemainingTime(estimateRemainingTime());
+        progress.onFork(record.forkCount(), step, row);
+        final long startNs = System.nanoTime();
+        final ForkOutcome outcome;
+        try (ForkRunner runner = new ForkRunner(
+                Profile.QUICK,
+                arguments(duration),
+                folder,
+                link,
+                Objects.requireNonNull(launches.get(row.variant())))) {
+            outcome = runner.run(row, record.forkCount(), step);
+        }
+        elapsedNs += System.nanoTime() - startNs;
+        probeCount++;
+        if (interruption.isRequested() && !outcome.isOk()) {
+            record.add(row, step, position, outcome.interrupted());
+            return;
+        }
+        final ProbeEvaluation evaluation = evaluate(rowSweep, outcome, rate, duration);
+        final boolean isExtended =
+                evaluation.outcome() == ProbeOutcome.INCONCLUSIVE && rowSweep.tryExtend(rate, duration);
+        if (!isExtended) {
+            rowSweep.onOutcome(rate, evaluation);
+        }
+        final String verdict = isExtended ? "extended" : evaluation.outcome().label();
+        record.onSweep(toManifest());
+        record.add(
+                row,
+                step,
+                position,
+                outcome.withNotes(Map.of(
+                        VERDICT_NOTE,
+                        verdict,
+                        VERDICT_NOTE + "Reason",
+                        evaluation.reason(),
+                        VERDICT_NOTE + "RateAchieved",
+                        Boolean.toString(evaluation.isRateAchieved()))));
+        progress.onVerdict(formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
+    }
+
+    private static ProbeEvaluation evaluate(
+            final RowSweep rowSweep, final ForkOutcome outcome, final double rate, final Duration duration) {
+        final RunResult result = outcome.result();
+        if (result == null) {
+            return new ProbeEvaluation(ProbeOutcome.FAIL, "the fork failed: " + outcome.reason(), false);
+        }
+        try {
+            return rowSweep.evaluate(ProbeMetrics.of(result), rate, duration);
+        } catch (final TransportException e) {
+            return new ProbeEvaluation(ProbeOutcome.FAIL, String.valueOf(e.getMessage()), false);
+        }
+    }
+
+    private static String formatOutcome(
+            final ForkOutcome outcome, final ProbeEvaluation evaluation, final Duration extendedDuration) {
+        final StringBuilder text = new StringBuilder(evaluation.outcome().label());
+        if (!evaluation.reason().isEmpty()) {
+            text.append(": ").append(evaluation.reason());
+        }
+        if (!extendedDuration.isZero()) {
+            text.append("; repeating for ")
+                    .append(extendedDuration.toMillis() / 1_000.0)
+                    .append(" s");
+        }
+        final RunResult result = outcome.result();
+        if (result != null && evaluation.outcome() == ProbeOutcome.PASS) {
+            final ProbeMetrics metrics = ProbeMetrics.of(result);
+            text.append(", p50 ").append(SweepFormat.duration(metrics.response().percentileNs(50)));
+            if (metrics.response().isSupported(99)) {
+                text.append(", p99 ")
+                        .append(SweepFormat.duration(metrics.response().percentileNs(99)));
+            }
+        }
+        return text.toString();
+    }
+
+    private JmhArguments arguments(final Duration duration) {
+        final List<String> arguments = new ArrayList<>(plan.jmhArguments());
+        arguments.addAll(List.of("-i", "1", "-r", duration.toMillis() + "ms"));
+        return JmhArguments.parse(arguments);
+    }
+
+    private Duration estimateRemainingTime() {
+        final int remainingProbes =
+                rowSweeps.values().stream().mapToInt(RowSweep::remainingProbes).sum();
+        final long plannedNs = SweepPlan.probeCost(plan.probeTime()).toNanos();
+        return Duration.ofNanos((elapsedNs + plannedNs) / (probeCount + 1) * remainingProbes);
+    }
+
+    private SweepEntry toManifest() {
+        return new SweepEntry(
+                plan.limits().stream().map(SloLimit::text).toList(),
+                plan.initialRatePerSecond(),
+                plan.precision(),
+                plan.repeats(),
+                rowSweeps.values().stream().map(RowSweep::result).toList());
+    }
+
+    private SustainedRateCriterion criterion(final PlannedRow row) {
+        final ConfiguredTransport transport = plan.rows().transports().stream()
+                .filter(each -> each.spec().text().equals(row.transport()))
+                .findFirst()
+                .orElseThrow();
+        return new SustainedRateCriterion(
+                plan.limits(),
+                transport.guarantees().has(Guarantee.RELIABLE),
+                transport.guarantees().has(Guarantee.ORDERED));
+    }
+
+    /** The sweep state of one row: its rate search and its probe durations. Not thread-safe. */
+    private static final class RowSweep {
+        private static final String RATE = "rate";
+
+        /** Ten samples beyond a percentile, plus 10% because a Poisson process may fall short of its mean. */
+        private static final double MIN_TAIL_SAMPLES = 11;
+
+        /** The schedule lag is checked at p99, regardless of the SLOs. */
+        private static final double MIN_PERCENTILE = 99;
+
+        private static final int EXTENSION_FACTOR = 4;
+        private static final double NS_PER_SECOND = 1e9;
+
+        private final PlannedRow base;
+        private final SweepPlan plan;
+        private final SustainedRateCriterion criterion;
+        private final RateSearch search;
+        private final Map<Double, Duration> extendedDurations = new HashMap<>();
+        private final Map<Double, ProbeEvaluation> failuresByRate = new HashMap<>();
+
+        RowSweep(final PlannedRow base, final SweepPlan plan, final SustainedRateCriterion criterion) {
+            this.base = base;
+            this.plan = plan;
+            this.criterion = criterion;
+            this.search = plan.newSearch();
+        }
+
+        /** Returns the next rate to offer, or empty if the search has finished. */
+        OptionalDouble nextRate() {
+            return search.next();
+        }
+
+        int remainingProbes() {
+            return search.remainingProbes();
+        }
+
+        PlannedRow rowAt(final double ratePerSecond) {
+            final Map<String, String> params = new LinkedHashMap<>(base.params());
+            params.put(RATE, SweepFormat.plain(ratePerSecond));
+            return new PlannedRow(
+                    base.benchmark(),
+                    params,
+                    params.getOrDefault("messageBytes", "") + " B at " + SweepFormat.plain(ratePerSecond) + "/s"
+                            + (params.containsKey("impair") ? ' ' + params.get("impair") : ""),
+                    1);
+        }
+
+        /** Returns the probe duration that gives the percentiles enough tail samples. */
+        Duration durationAt(final double ratePerSecond) {
+            final Duration extended = extendedDurations.get(ratePerSecond);
+            if (extended != null) {
+                return extended;
+            }
+            final double requiredSeconds = requiredMessages() / ratePerSecond;
+            // If even the max duration is too short, use the default: the max or a lower percentile may still decide.
+            return requiredSeconds > SweepPlan.MAX_PROBE_TIME.toSeconds()
+                            || requiredSeconds * NS_PER_SECOND
+                                    <= plan.probeTime().toNanos()
+                    ? plan.probeTime()
+                    : Duration.ofMillis((long) Math.ceil(requiredSeconds * 1_000));
+        }
+
+        ProbeEvaluation evaluate(final ProbeMetrics metrics, final double ratePerSecond, final Duration duration) {
+            return criterion.evaluate(
+                    metrics, Arrivals.parse(plan.arrivals(), ratePerSecond, 0), duration.toNanos() / NS_PER_SECOND);
+        }
+
+        /**
+         * Extends the next probe of a rate after an inconclusive one, if that can help. Returns true if so; the
+         * inconclusive probe is then not counted.
+         */
+        boolean tryExtend(final double ratePerSecond, final Duration duration) {
+            final boolean canExtend = duration.compareTo(SweepPlan.MAX_PROBE_TIME) < 0
+                    && requiredMessages() <= ratePerSecond * SweepPlan.MAX_PROBE_TIME.toSeconds();
+            if (canExtend) {
+                final Duration extendedDuration = duration.multipliedBy(EXTENSION_FACTOR);
+                extendedDurations.put(
+                        ratePerSecond,
+                        extendedDuration.compareTo(SweepPlan.MAX_PROBE_TIME) > 0
+                                ? SweepPlan.MAX_PROBE_TIME
+                                : extendedDuration);
+            }
+            return canExtend;
+        }
+
+        void onOutcome(final double ratePerSecond, final ProbeEvaluation evaluation) {
+            search.onOutcome(ratePerSecond, evaluation.outcome());
+            if (evaluation.outcome() == ProbeOutcome.FAIL) {
+                failuresByRate.put(ratePerSecond, evaluation);
+            }
+        }
+
+        /** Returns the current result for the manifest. */
+        BracketEntry result() {
+            final RateBracket bracket = search.bracket();
+            final Map<String, String> params = new LinkedHashMap<>(base.params());
+            params.remove(RATE);
+            final double failed = bracket.failedPerSecond();
+            final ProbeEvaluation failure = failuresByRate.get(failed);
+            return new BracketEntry(
+                    params,
+                    bracket.sustainedPerSecond(),
+                    Double.isNaN(failed) ? null : (Double) failed,
+                    bracket.state().name(),
+                    failure == null ? "" : failure.reason(),
+                    failure != null && failure.isGeneratorLimited());
+        }
+
+        private double requiredMessages() {
+            double percent = MIN_PERCENTILE;
+            for (final SloLimit limit : plan.limits()) {
+                percent = limit.isMax() ? percent : Math.max(percent, limit.percent());
+            }
+            return MIN_TAIL_SAMPLES * 100 / (100 - percent);
+        }
+    }
+}

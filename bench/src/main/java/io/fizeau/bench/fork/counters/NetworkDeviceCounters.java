@@ -1,0 +1,35 @@
+package io.fizeau.bench.fork.counters;
+
+import io.fizeau.core.host.HostFiles;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Reads the bytes transmitted per network device in this process's network namespace from {@code /proc/net/dev}. On
+ * a single-device link, the count covers both directions, including IP and transport headers and ACKs.
+ */
+public final class NetworkDeviceCounters {
+    static final String DEVICES = "/proc/net/dev";
+    private static final int TX_BYTES_FIELD = 8;
+
+    private NetworkDeviceCounters() {}
+
+    /** Returns the transmitted bytes by device name, or the reason why they are unavailable. */
+    public static CounterSet sentBytes(final HostFiles files) {
+        final String text = files.text(DEVICES);
+        if (!HostFiles.isKnown(text)) {
+            return CounterSet.unavailable(text);
+        }
+        final Map<String, Long> sent = new LinkedHashMap<>();
+        text.lines().forEach(line -> {
+            final int colon = line.indexOf(':');
+            final String[] fields = line.substring(colon + 1).strip().split("\\s+", -1);
+            if (colon > 0
+                    && fields.length > TX_BYTES_FIELD
+                    && fields[TX_BYTES_FIELD].chars().allMatch(Character::isDigit)) {
+                sent.put(line.substring(0, colon).strip(), Long.parseLong(fields[TX_BYTES_FIELD]));
+            }
+        });
+        return sent.isEmpty() ? CounterSet.unavailable(DEVICES + " lists no device") : CounterSet.of(sent);
+    }
+}

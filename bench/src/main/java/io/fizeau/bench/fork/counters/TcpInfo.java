@@ -1,0 +1,116 @@
+package io.fizeau.bench.fork.counters;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The TCP_INFO of one connection, as printed by {@code ss -tin}. Immutable.
+ *
+ * @param local the local address and port.
+ * @param remote the remote address and port.
+ * @param congestion the congestion control algorithm, such as {@code cubic}; empty if not printed.
+ * @param fields the {@code name:value} fields.
+ */
+public record TcpInfo(String local, String remote, String congestion, Map<String, String> fields) {
+    private static final Pattern SOCKET = Pattern.compile("^[A-Z][A-Z0-9-]*\\s+\\d+\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s*$");
+    /** Connection flags, which must not be mistaken for the congestion control algorithm. */
+    private static final Pattern FLAG =
+            Pattern.compile("ts|sack|ecn|ecnseen|fastopen|app_limited|fallback|[a-z_]+limited");
+
+    /** Makes the map unmodifiable. */
+    public TcpInfo {
+        fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
+    }
+
+    /** Parses the output of {@code ss -tinH}, which has two lines per connection. Skips unrecognised lines. */
+    static List<TcpInfo> parse(final String output) {
+        final List<TcpInfo> connections = new ArrayList<>();
+        String local = "";
+        String remote = "";
+        for (final String line : output.lines().toList()) {
+            final Matcher socket = SOCKET.matcher(line);
+            if (socket.matches()) {
+                local = socket.group(1);
+                remote = socket.group(2);
+            } else if (!local.isEmpty() && line.startsWith("\t")) {
+                connections.add(parseDetails(local, remote, line.strip()));
+                local = "";
+            }
+        }
+        return connections;
+    }
+
+    private static TcpInfo parseDetails(final String local, final String remote, final String line) {
+        String congestion = "";
+        final Map<String, String> fields = new LinkedHashMap<>();
+        final String[] tokens = line.split("\\s+", -1);
+        for (int i = 0; i < tokens.length; i++) {
+            final int colon = tokens[i].indexOf(':');
+            if (colon > 0) {
+                fields.put(tokens[i].substring(0, colon), tokens[i].substring(colon + 1));
+            } else if (tokens[i].endsWith("_rate") && i + 1 < tokens.length) {
+                fields.put(tokens[i], tokens[++i]);
+            } else if (congestion.isEmpty()
+                    && fields.isEmpty()
+                    && !FLAG.matcher(tokens[i]).matches()) {
+                congestion = tokens[i];
+            }
+        }
+        return new TcpInfo(local, remote, congestion, fields);
+    }
+
+    /** Returns the first connection with the given remote address and port. */
+    static Optional<TcpInfo> findByRemote(final List<TcpInfo> connections, final String host, final int port) {
+        return connections.stream()
+                .filter(connection -> matchesAddress(connection.remote, host, port))
+                .findFirst();
+    }
+
+    /** Returns the first connection with the given local address and port. */
+    static Optional<TcpInfo> findByLocal(final List<TcpInfo> connections, final String host, final int port) {
+        return connections.stream()
+                .filter(connection -> matchesAddress(connection.local, host, port))
+                .findFirst();
+    }
+
+    /** Matches an address; ss prints the IPv4 address of a dual-stack socket as {@code [::ffff:10.0.0.1]}. */
+    private static boolean matchesAddress(final String endpoint, final String host, final int port) {
+        final int colon = endpoint.lastIndexOf(':');
+        if (colon < 0 || !endpoint.substring(colon + 1).equals(Integer.toString(port))) {
+            return false;
+        }
+        final String address =
+                endpoint.substring(0, colon).replace("[", "").replace("]", "").replaceFirst("%.*", "");
+        return address.equals(host) || address.equals("::ffff:" + host);
+    }
+
+    /**
+     * Returns a numeric field, or NaN if it is absent.
+     *
+     * @param name {@code rtt} (smoothed RTT in ms, RFC 6298), {@code rto} (in ms), {@code cwnd} (in segments) or
+     *     {@code mss} (in bytes).
+     */
+    public double number(final String name) {
+        return number(fields.getOrDefault(name, "").split("/", 2)[0], Double.NaN);
+    }
+
+    /** Returns the total number of retransmitted segments. An absent field means 0, because ss omits zeros. */
+    public double retransmissions() {
+        final String text = fields.getOrDefault("retrans", "0/0");
+        return number(text.substring(text.indexOf('/') + 1), 0);
+    }
+
+    private static double number(final String text, final double defaultValue) {
+        try {
+            return Double.parseDouble(text);
+        } catch (final NumberFormatException e) {
+            return defaultValue;
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package io.fizeau.bench.fork.load;
+
+/** The distribution of the send intervals. */
+public enum ArrivalPattern {
+    /** Equal intervals. */
+    CONSTANT,
+    /** Exponential intervals. */
+    POISSON,
+    /** Bursts at equal intervals. */
+    BURST
+}

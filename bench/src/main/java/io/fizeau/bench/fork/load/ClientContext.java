@@ -1,0 +1,87 @@
+package io.fizeau.bench.fork.load;
+
+import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.protocol.EchoHandler;
+import io.fizeau.bench.protocol.LoadSettings;
+import io.fizeau.bench.protocol.PeerMonitor;
+import io.fizeau.core.address.Address;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Node;
+
+/**
+ * The client-side context of a load generator.
+ *
+ * @param node an open node, which the load generator's thread may poll.
+ * @param address the address of the {@link EchoHandler}.
+ * @param threadingMode the threading mode of the node's connections.
+ * @param settings the message length, idle mode and timeout.
+ * @param runId the ID that distinguishes this load's messages from those of other runs.
+ * @param peerWatch monitors the liveness of the server.
+ * @param stalls the stall detector of the load generator's thread, or {@link StallDetector#DISABLED}.
+ */
+public record ClientContext(
+        Node node,
+        Address address,
+        ThreadingMode threadingMode,
+        LoadSettings settings,
+        int runId,
+        PeerMonitor peerWatch,
+        StallDetector stalls) {
+    private static final int POLL_LIMIT = 256;
+    private static final int CONNECTIONS_PER_NODE_POLL = 64;
+
+    /** Creates a context without stall detection. */
+    public ClientContext(
+            final Node node,
+            final Address address,
+            final ThreadingMode threadingMode,
+            final LoadSettings settings,
+            final int runId,
+            final PeerMonitor peerWatch) {
+        this(node, address, threadingMode, settings, runId, peerWatch, StallDetector.DISABLED);
+    }
+
+    /** Returns a copy with another open node of the same transport, without stall detection. */
+    public ClientContext withNode(final Node other) {
+        return new ClientContext(other, address, threadingMode, settings, runId, peerWatch);
+    }
+
+    /**
+     * Polls the node periodically during a long loop over many connections, so that it is not starved.
+     *
+     * @param count the number of connections processed so far.
+     */
+    public void pollNodePeriodically(final int count) {
+        if (count % CONNECTIONS_PER_NODE_POLL == 0 && !usesInternalThreads()) {
+            node.poll(POLL_LIMIT);
+        }
+    }
+
+    /** Returns whether the transport's internal threads drive the connections. */
+    public boolean usesInternalThreads() {
+        return threadingMode == ThreadingMode.INTERNAL;
+    }
+
+    /**
+     * Checks that the transport supports a multi-connection load: it must be reliable, and either one thread or its
+     * internal threads must be able to serve all connections.
+     *
+     * @throws TransportException if it does not.
+     */
+    public void checkMultiConnectionSupport() {
+        if (!settings.guarantees().has(Guarantee.RELIABLE)) {
+            throw TransportException.badRequest("multi-connection benchmarks require a reliable transport:"
+                    + " each connection has one message in flight, so a loss would stall it");
+        }
+        if (!usesInternalThreads() && settings.guarantees().has(Guarantee.POLLED_PER_CONNECTION)) {
+            throw TransportException.badRequest("this transport needs one polling thread per connection,"
+                    + " so multi-connection benchmarks require threading=internal in its spec");
+        }
+        if (usesInternalThreads() && !settings.guarantees().has(Guarantee.CONCURRENT_SEND)) {
+            throw TransportException.badRequest("threading=internal on the client requires a transport that lets one"
+                    + " thread send while another delivers: use threading=caller");
+        }
+    }
+}

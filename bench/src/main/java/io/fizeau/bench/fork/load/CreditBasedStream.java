@@ -1,0 +1,411 @@
+package io.fizeau.bench.fork.load;
+
+import io.fizeau.bench.protocol.ControlFrame;
+import io.fizeau.bench.protocol.EchoHandler;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.ServerRole;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.transport.Connection;
+import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.SendStatus;
+import java.lang.invoke.ConstantBootstraps;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.openjdk.jmh.annotations.CompilerControl;
+
+/**
+ * A one-way throughput load generator with credit-based flow control. The server sends cumulative acknowledgements, at
+ * most one window of messages is in flight, and only acknowledged messages count. A lost credit is requested again; a
+ * lost message is counted and does not stall the stream.
+ *
+ * <p>Confined to the thread that polls the node.
+ */
+public final class CreditBasedStream implements AutoCloseable {
+    private static final int MAX_WINDOW_BYTES = 4 * 1024 * 1024;
+    private static final int MIN_WINDOW = 64;
+    private static final int MAX_WINDOW = 64 * 1024;
+    /** The max messages sent between polls for credit. A poll costs a system call, a batched send only nanoseconds. */
+    private static final int MAX_BURST = 4096;
+
+    private static final long CREDIT_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long CREDIT_RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int EMPTY_POLLS_PER_CLOCK_READ = 1024;
+    private static final int POLL_LIMIT = 16;
+    private static final int LEAD_IN_BATCH = 100;
+
+    private static final VarHandle ACKNOWLEDGED = ConstantBootstraps.fieldVarHandle(
+            MethodHandles.lookup(), "acknowledged", VarHandle.class, CreditBasedStream.class, long.class);
+
+    private final RandomMessage randomMessage;
+    private UnsafeBuffer[] messages; // the length is a power of two
+    private final MessageContent content = new MessageContent();
+    private final ControlChannel controlChannel;
+    private final Connection connection;
+    private final int messageBytes;
+    private final int runId;
+    private final int maxWindow;
+    private final boolean isReliable;
+    private final long timeoutNs;
+    private final boolean isBlocking;
+
+    // Confined to the sending thread.
+    private int window;
+    private int burst;
+    private int phase;
+    private boolean isContentFilled;
+    private long messagesPerCredit;
+    private long runningNs; // in this phase, up to runningSinceNs
+    private long runningSinceNs;
+    private boolean isDrained;
+    private long nextSequence;
+    private long target;
+    private long windowBase;
+    private long backPressureCount;
+    private int emptyPolls;
+    private long lastRequestNs;
+    private long sequenceAtLastRequest;
+    private long lastRequestId;
+
+    // Written by the delivering thread: ACKNOWLEDGED publishes the others.
+    private long acknowledged;
+    private long serverNextSequence;
+
+    /**
+     * Connects to an {@link EchoHandler}. The calling thread must be allowed to poll the node.
+     *
+     * @throws TransportException if the connection times out.
+     */
+    public CreditBasedStream(final ClientContext context) {
+        this.messageBytes = context.settings().messageBytes();
+        this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
+        this.messages = new UnsafeBuffer[] {randomMessage.buffer()};
+        this.runId = context.runId();
+        this.maxWindow = Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
+        this.window = maxWindow;
+        this.burst = burst(window);
+        this.messagesPerCredit = Math.max(1, window / 16);
+        this.isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
+        this.timeoutNs = context.settings().timeoutNs();
+        this.controlChannel = ControlChannel.connect(context, new CreditHandler(), DeliveryThread.LOOP);
+        this.connection = controlChannel.connection();
+        this.isBlocking = controlChannel.isBlocking;
+    }
+
+    /** Returns the max number of unacknowledged messages. */
+    public int window() {
+        return window;
+    }
+
+    /** Returns the number of messages for which the server sends one credit in the next phase. */
+    long messagesPerCredit() {
+        return messagesPerCredit;
+    }
+
+    /**
+     * Sets the window for subsequent messages. On a slow link, a large window takes minutes to drain, while a small one
+     * limits the rate.
+     *
+     * @param messages the max number of messages in flight; clamped to between 1 and the initial window.
+     */
+    public void limitWindow(final int messages) {
+        window = Math.max(1, Math.min(maxWindow, messages));
+        burst = burst(window);
+        // Applies to the next phase: a credit must arrive before the window is exhausted.
+        messagesPerCredit = Math.max(1, Math.min(messagesPerCredit, window / 4));
+    }
+
+    /**
+     * Replaces the random message content, starting with the next phase.
+     *
+     * @param contents the contents, used round-robin; their number must be a power of two. The header overwrites the
+     *     first bytes.
+     */
+    public void setContents(final List<byte[]> contents) {
+        messages = contents.stream()
+                .map(content -> {
+                    final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
+                    message.putBytes(0, content, 0, messageBytes);
+                    return message;
+                })
+                .toArray(UnsafeBuffer[]::new);
+    }
+
+    private static int burst(final int window) {
+        return Math.max(1, Math.min(MAX_BURST, window / 8));
+    }
+
+    /**
+     * Starts a phase, resetting the sequence and the counters.
+     *
+     * @param check how the server validates each message.
+     * @throws TransportException if the server does not respond.
+     */
+    public void begin(final MessageCheck check) {
+        phase++;
+        isContentFilled = check == MessageCheck.CONTENT;
+        nextSequence = 0;
+        target = 0;
+        windowBase = 0;
+        backPressureCount = 0;
+        serverNextSequence = 0;
+        ACKNOWLEDGED.setRelease(this, 0L);
+        controlChannel.begin(ServerRole.SINK, check, runId, phase, messagesPerCredit);
+        runningNs = 0;
+        runningSinceNs = System.nanoTime();
+        isDrained = false;
+        lastRequestNs = runningSinceNs;
+        lastRequestId = 0;
+    }
+
+    /**
+     * Sends until the server has acknowledged the given number of additional messages. The window stays full between
+     * calls, so a call may return immediately.
+     *
+     * @return the number of messages acknowledged in this phase.
+     * @throws TransportException on a timeout, a closed connection or a corrupt message.
+     */
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE) // warm-up and JMH must run the same compiled code
+    public long advance(final long messages) {
+        target += messages;
+        long ackCount = acknowledged();
+        while (ackCount < target) {
+            final long limit = Math.min(windowBase(ackCount) + window, nextSequence + burst);
+            final SendStatus status = send(limit);
+            final boolean isAccepted = status == SendStatus.ACCEPTED;
+            if (!isAccepted) {
+                backPressureCount++;
+                controlChannel.onNotAccepted(status, ackCount);
+            } else if (nextSequence - windowBase(ackCount) >= window) {
+                awaitCredit(ackCount);
+            } else if (!isBlocking) {
+                connection.poll(POLL_LIMIT);
+            }
+            controlChannel.onDutyCycle(ackCount);
+            ackCount = acknowledged();
+        }
+        return ackCount;
+    }
+
+    /**
+     * Restarts a drained stream, and calls {@link #advance} until a {@link System#nanoTime()}, at least once. A slice then
+     * starts as it ends: just after a credit, with messages in flight and acknowledged messages that are not yet counted.
+     */
+    public void leadIn(final long untilNs) {
+        target = acknowledged();
+        runningSinceNs = System.nanoTime();
+        isDrained = false;
+        do {
+            advance(LEAD_IN_BATCH);
+        } while (System.nanoTime() - untilNs < 0);
+    }
+
+    /** Blocks until no message is in flight. The phase continues. */
+    public void drain() {
+        // This request retries at once under back pressure; that of awaitAll would idle for 100 ms, which counts as CPU
+        // time.
+        controlChannel.requestProgress();
+        awaitAll();
+        runningNs += System.nanoTime() - runningSinceNs;
+        isDrained = true;
+    }
+
+    /** Makes one unrecorded round trip, which pauses or resumes the server's cost counters. */
+    public void ping(final boolean pauses) {
+        controlChannel.ping(pauses);
+    }
+
+    /**
+     * Runs a phase in which the server verifies the full payload of the given number of messages.
+     *
+     * @throws TransportException on a corrupt message or a timeout.
+     */
+    public void verify(final int messages) {
+        begin(MessageCheck.CONTENT);
+        final int step = Math.min(messages, window);
+        for (int done = 0; done < messages; done += step) {
+            advanceExactly(Math.min(step, messages - done));
+        }
+        endPhase();
+    }
+
+    /**
+     * Drains the messages in flight, ends the phase, and returns its message counters.
+     *
+     * @throws TransportException if the server received a corrupt message or does not respond, or a reliable transport
+     *     lost a message.
+     */
+    public PhaseCounts endPhase() {
+        awaitAll();
+        final ServerProgress serverProgress = controlChannel.requestProgress();
+        if (serverProgress.corrupt() > 0) {
+            throw corruptionError(serverProgress.corrupt());
+        }
+        if (isReliable && serverProgress.received() != nextSequence) {
+            throw controlChannel.failure(
+                    "the transport guarantees delivery, but " + (nextSequence - serverProgress.received()) + " of "
+                            + nextSequence + " messages did not arrive once and in order");
+        }
+        // The time between slices must not count, or the credit rate would depend on how long the other forks took.
+        final long elapsedNs = Math.max(1, runningNs + (isDrained ? 0 : System.nanoTime() - runningSinceNs));
+        final double perPeriod = (double) serverProgress.received() * CREDIT_PERIOD_NS / elapsedNs;
+        // Aim for one credit per millisecond: negligible overhead, yet an iteration ends on time.
+        messagesPerCredit = Math.max(1, Math.min(window / 4, (long) perPeriod));
+        return new PhaseCounts(nextSequence, serverProgress.received(), serverProgress.outOfOrder(), backPressureCount);
+    }
+
+    /** Closes the connection; the node stays open. */
+    @Override
+    public void close() {
+        connection.close();
+    }
+
+    /** The hot loop; it neither reads the clock nor writes shared state. */
+    private SendStatus send(final long limit) {
+        if (isContentFilled) {
+            return sendVerifiable(limit);
+        }
+        final UnsafeBuffer[] contents = messages;
+        final int mask = contents.length - 1;
+        UnsafeBuffer message = contents[0]; // usually the only one, which avoids an array lookup
+        SendStatus status = SendStatus.ACCEPTED;
+        long sequence = nextSequence;
+        while (sequence < limit) {
+            if (mask > 0) {
+                message = contents[(int) sequence & mask];
+            }
+            BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
+            status = connection.send(message, 0, messageBytes);
+            if (status != SendStatus.ACCEPTED) {
+                break;
+            }
+            if (mask == 0) {
+                randomMessage.refresh();
+            }
+            sequence++;
+        }
+        nextSequence = sequence;
+        return status;
+    }
+
+    private SendStatus sendVerifiable(final long limit) {
+        final UnsafeBuffer message = messages[0];
+        while (nextSequence < limit) {
+            BenchmarkFrame.writeHeader(message, 0, runId, phase, nextSequence, 0, messageBytes);
+            content.fill(message, 0);
+            final SendStatus status = connection.send(message, 0, messageBytes);
+            if (status != SendStatus.ACCEPTED) {
+                return status;
+            }
+            nextSequence++;
+        }
+        return SendStatus.ACCEPTED;
+    }
+
+    private void advanceExactly(final int messages) {
+        final long limit = nextSequence + messages;
+        while (nextSequence < limit) {
+            final SendStatus status = send(limit);
+            if (status != SendStatus.ACCEPTED) {
+                controlChannel.onNotAccepted(status, nextSequence);
+            }
+        }
+        awaitAll();
+    }
+
+    private void awaitAll() {
+        long ackCount = acknowledged();
+        // The last messages do not fill a credit interval, so request a credit now.
+        if (windowBase(ackCount) < nextSequence) {
+            requestCredit();
+        }
+        final long requestId = lastRequestId;
+        long lastProgressNs = System.nanoTime();
+        while (windowBase(ackCount) < nextSequence) {
+            awaitCredit(ackCount);
+            final long before = ackCount;
+            ackCount = acknowledged();
+            if (ackCount != before) {
+                lastProgressNs = System.nanoTime();
+            } else if (isReliable
+                    && controlChannel.lastResponseId() >= requestId
+                    && System.nanoTime() - lastProgressNs > timeoutNs / 2) {
+                // The server responds, but the missing messages do not arrive. The caller reports them.
+                return;
+            }
+        }
+    }
+
+    private void awaitCredit(final long ackCount) {
+        final SendStatus status = connection.flush();
+        if (status != SendStatus.ACCEPTED) {
+            controlChannel.onNotAccepted(status, ackCount);
+        }
+        if (connection.poll(isBlocking ? 1 : POLL_LIMIT) == 0) {
+            controlChannel.idle(ackCount);
+            if (isBlocking || ++emptyPolls >= EMPTY_POLLS_PER_CLOCK_READ) {
+                emptyPolls = 0;
+                retryCreditRequest();
+            }
+            if (controlChannel.corrupt > 0) {
+                throw corruptionError(controlChannel.corrupt);
+            }
+        }
+    }
+
+    private void retryCreditRequest() {
+        final long nowNs = System.nanoTime();
+        if (nowNs - lastRequestNs >= CREDIT_RETRY_INTERVAL_NS) {
+            // The last request has a response, so an unreliable transport has lost any missing message that was sent
+            // before it.
+            if (!isReliable && lastRequestId > 0 && controlChannel.lastResponseId() >= lastRequestId) {
+                windowBase = Math.max(windowBase, sequenceAtLastRequest);
+            }
+            requestCredit();
+        }
+    }
+
+    private void requestCredit() {
+        lastRequestNs = System.nanoTime();
+        sequenceAtLastRequest = nextSequence;
+        lastRequestId = controlChannel.requestCredit();
+    }
+
+    private long acknowledged() {
+        return (long) ACKNOWLEDGED.getAcquire(this);
+    }
+
+    /** Returns the lower edge of the send window: every earlier message has been received or overtaken. */
+    private long windowBase(final long ackCount) {
+        return Math.max(windowBase, Math.max(ackCount, serverNextSequence));
+    }
+
+    private TransportException corruptionError(final long count) {
+        return controlChannel.failure("the transport corrupts messages: " + count + " of " + nextSequence + ", of "
+                + messageBytes + " bytes each, arrived at the server with a wrong length or content");
+    }
+
+    /** The handler of credits. */
+    private final class CreditHandler implements ConnectionHandler {
+        @Override
+        public Delivery onMessage(
+                final Connection from, final DirectBuffer buffer, final int offset, final int length) {
+            if (ControlFrame.isControl(buffer, offset, length) && controlChannel.onControl(buffer, offset)) {
+                serverNextSequence = Math.max(serverNextSequence, controlChannel.nextSequence);
+                final long received = controlChannel.received;
+                if (received > acknowledged) {
+                    ACKNOWLEDGED.setRelease(CreditBasedStream.this, received);
+                }
+            }
+            return Delivery.CONSUMED;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.fizeau.bench.fork.load;
+
+import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.message.MessageContent;
+import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.Delivery;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** One connection of an open loop. Its callbacks run on the delivering thread. */
+final class OpenLoopConnection extends LoadConnection {
+    private final PhaseState phaseState;
+    private final StallDetector stalls;
+    private final ResponseTracker tracker;
+    private final MessageContent content = new MessageContent();
+    final AtomicLong staleCount = new AtomicLong(); // responses from earlier phases; never reset
+    private @Nullable DeliveryTrace trace; // written by the sending thread between phases; published by phaseState
+
+    OpenLoopConnection(final ClientContext context, final PhaseState phaseState, final ResponseTracker tracker) {
+        super(context);
+        this.phaseState = phaseState;
+        this.stalls = context.stalls();
+        this.tracker = tracker;
+    }
+
+    void traceInto(final DeliveryTrace deliveries) {
+        trace = deliveries;
+    }
+
+    void requireOpen() {
+        if (connection().state() == ConnectionState.CLOSED) {
+            throw controlChannel().failure("a connection is closed");
+        }
+    }
+
+    @Override
+    protected void onCorrupt() {
+        tracker.onCorrupt();
+    }
+
+    @Override
+    protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
+        final long nowNs = System.nanoTime();
+        if (BenchmarkFrame.phase(buffer, offset) != phaseState.phase || !tracker.isOpen()) {
+            staleCount.incrementAndGet();
+        } else if (phaseState.isContentChecked && !content.isIntact(buffer, offset, length)) {
+            tracker.onCorrupt();
+        } else {
+            tracker.onResponse(
+                    BenchmarkFrame.sequence(buffer, offset), BenchmarkFrame.intendedNs(buffer, offset), nowNs);
+            stalls.heartbeat(nowNs);
+            if (trace != null) {
+                trace.record(nowNs);
+            }
+        }
+        return Delivery.CONSUMED;
+    }
+}

@@ -1,0 +1,73 @@
+package io.fizeau.bench.fork.load;
+
+import io.fizeau.bench.protocol.LoadSettings;
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.transport.Guarantee;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntUnaryOperator;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpIdleStrategy;
+import org.jspecify.annotations.Nullable;
+
+/** A thread that polls for responses while another thread sends. */
+final class ReceiverThread {
+    private static final int POLL_LIMIT = 64;
+
+    private final IntUnaryOperator poller; // takes the poll limit
+    private final IdleStrategy idleStrategy;
+    private final Thread thread;
+    final AtomicLong polls = new AtomicLong(); // this and usefulPolls are written by this thread and never reset
+    final AtomicLong usefulPolls = new AtomicLong();
+    private volatile boolean isRunning = true;
+    private volatile @Nullable Throwable failure;
+
+    /**
+     * Starts the thread.
+     *
+     * @param poller the poll method of a connection or a node.
+     */
+    ReceiverThread(final ThreadFactory threads, final IntUnaryOperator poller, final LoadSettings settings) {
+        this.poller = poller;
+        this.idleStrategy = settings.guarantees().has(Guarantee.BLOCKING_DELIVERY)
+                ? NoOpIdleStrategy.INSTANCE
+                : settings.idle().newStrategy();
+        this.thread = threads.newThread(this::run);
+        thread.start();
+    }
+
+    void requireAlive() {
+        final Throwable cause = failure;
+        if (cause != null) {
+            throw new TransportException(NextStep.FAIL_RUN, "the receiving thread failed: " + cause, cause);
+        }
+    }
+
+    void stop() {
+        isRunning = false;
+    }
+
+    void join(final long timeoutMs) {
+        try {
+            thread.join(timeoutMs);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            while (isRunning) {
+                polls.lazySet(polls.getPlain() + 1);
+                final int work = poller.applyAsInt(POLL_LIMIT);
+                idleStrategy.idle(work);
+                if (work > 0) {
+                    usefulPolls.lazySet(usefulPolls.getPlain() + 1);
+                }
+            }
+        } catch (final RuntimeException | Error e) {
+            failure = e;
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.fizeau.bench.jmh;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.SlowMessage;
+import io.fizeau.bench.fork.load.OpenLoopCounts;
+import io.fizeau.bench.fork.load.PhaseReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The metrics that a benchmark recorded in an iteration, published for {@link LatencyProfiler}. It holds values rather
+ * than a connection, because JMH tears down the trial before the last profiler call. Immutable; publishing is per fork
+ * and thread-safe.
+ *
+ * @param distributions the latency distributions by label, in display order.
+ * @param counts the message counters; {@link OpenLoopCounts#NONE} for a closed loop, which cannot lose messages.
+ * @param slowest the slowest messages.
+ * @param scalars the scalar metrics, such as the cost per message and protocol counters.
+ */
+public record IterationMetrics(
+        Map<String, LatencyDistribution> distributions,
+        OpenLoopCounts counts,
+        List<SlowMessage> slowest,
+        List<SecondaryMetric> scalars) {
+    /** The label of the response time: from the intended send time to the response. */
+    public static final String RESPONSE = "response";
+
+    /** The label of the service time: from the send start to the response. */
+    public static final String SERVICE = "service";
+
+    /** The label of the fraction of the client's polls that did work. */
+    public static final String USEFUL_POLLS = "client:polls.useful";
+
+    /** The label of the client's CPU time per message. */
+    public static final String CLIENT_CPU = "client:cpu.norm";
+
+    /** The label of the client's allocation per message. */
+    public static final String CLIENT_ALLOCATION = "client:alloc.norm";
+
+    /** The label of the schedule lag: the time that a message waited for the sending thread. */
+    public static final String SCHEDULE_LAG = "scheduleLag";
+
+    /** The label of the send lag: the time that a message waited for the transport to accept it. */
+    public static final String SEND_LAG = "send";
+
+    /** The label of the flight time: from acceptance by the transport to the response. */
+    public static final String FLIGHT = "flight";
+
+    private static final AtomicReference<@Nullable IterationMetrics> LAST = new AtomicReference<>();
+
+    /** Copies the collections. */
+    public IterationMetrics {
+        distributions = new LinkedHashMap<>(distributions);
+        slowest = List.copyOf(slowest);
+        scalars = List.copyOf(scalars);
+    }
+
+    /** Returns a copy with scalar metrics appended. */
+    public IterationMetrics with(final List<SecondaryMetric> additional) {
+        final List<SecondaryMetric> all = new ArrayList<>(scalars);
+        all.addAll(additional);
+        return new IterationMetrics(distributions, counts, slowest, all);
+    }
+
+    /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
+    public IterationMetrics with(final String label, final LatencyDistribution distribution) {
+        if (distribution.count() == 0) {
+            return this;
+        }
+        final Map<String, LatencyDistribution> all = new LinkedHashMap<>(distributions);
+        all.put(label, distribution);
+        return new IterationMetrics(all, counts, slowest, scalars);
+    }
+
+    /** Returns the metrics of an open loop. */
+    public static IterationMetrics ofOpenLoop(final PhaseReport report, final List<SecondaryMetric> costMetrics) {
+        final Map<String, LatencyDistribution> distributions = new LinkedHashMap<>();
+        distributions.put(RESPONSE, report.response());
+        distributions.put(SERVICE, report.service());
+        distributions.put(SCHEDULE_LAG, report.scheduleLag());
+        distributions.put(SEND_LAG, report.sendLag());
+        distributions.put(FLIGHT, report.flight());
+        return new IterationMetrics(distributions, report.counts(), report.slowest(), costMetrics);
+    }
+
+    /**
+     * Returns the metrics of a closed loop.
+     *
+     * @param service the round-trip times; empty if round trips were timed in batches.
+     */
+    public static IterationMetrics ofClosedLoop(
+            final LatencyDistribution service, final List<SecondaryMetric> costMetrics) {
+        return new IterationMetrics(
+                service.count() == 0 ? Map.of() : Map.of(SERVICE, service),
+                OpenLoopCounts.NONE,
+                List.of(),
+                costMetrics);
+    }
+
+    /** Returns the metrics of a load that records no latencies. */
+    public static IterationMetrics ofCost(final List<SecondaryMetric> costMetrics) {
+        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, List.of(), costMetrics);
+    }
+
+    /** Publishes these as the metrics of the iteration that has just ended. */
+    public void publish() {
+        LAST.set(this);
+    }
+
+    /** Returns and clears the published metrics; null if there are none. */
+    static @Nullable IterationMetrics take() {
+        return LAST.getAndSet(null);
+    }
+}

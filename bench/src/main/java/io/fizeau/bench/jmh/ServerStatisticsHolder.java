@@ -1,0 +1,26 @@
+package io.fizeau.bench.jmh;
+
+import io.fizeau.bench.server.ServerStatistics;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the server's statistics of an iteration from the benchmark to {@link ServerProfiler}. It holds values
+ * rather than a connection, because JMH tears down the trial before the last profiler call. One per fork;
+ * thread-safe.
+ */
+public final class ServerStatisticsHolder {
+    private static final AtomicReference<@Nullable ServerStatistics> LAST = new AtomicReference<>();
+
+    private ServerStatisticsHolder() {}
+
+    /** Publishes the statistics of the iteration that has just ended. */
+    public static void publish(final ServerStatistics statistics) {
+        LAST.set(statistics);
+    }
+
+    /** Returns and clears the published statistics; null if there are none. */
+    static @Nullable ServerStatistics take() {
+        return LAST.getAndSet(null);
+    }
+}

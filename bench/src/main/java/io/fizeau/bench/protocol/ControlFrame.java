@@ -1,0 +1,185 @@
+package io.fizeau.bench.protocol;
+
+import io.fizeau.core.message.BenchmarkFrame;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * A flyweight for the in-band control messages of a benchmark: begin a phase, query its progress, and the response to
+ * both. They use the transport under test, so a remote server needs no separate control channel.
+ *
+ * <p>A control frame is a {@link BenchmarkFrame} with the reserved run {@link #CONTROL_RUN}. Its sequence number identifies the
+ * client's request, and the response repeats it. The header is followed by:
+ *
+ * <pre>{@code
+ *  offset  bytes  field
+ *      32      4  target run
+ *      36      4  target phase
+ *      40      4  request: server role (0 echo, 1 sink, 4 fan-out), plus 2 to verify every byte
+ *      44      4  request: message length of the phase in bytes
+ *      48      8  request: messages per credit; response: messages received
+ *      56      8  request: 1 if paused; response: highest sequence number received, plus 1
+ *      64      8  response: messages with an invalid length, phase or content
+ *      72      8  response: duplicate or reordered messages
+ * }</pre>
+ *
+ * <p>The write methods place the frame at offset 0. Stateless and thread-safe.
+ */
+public final class ControlFrame {
+    /** The length of a control frame. */
+    public static final int FRAME_BYTES = 80;
+
+    /** The reserved value of the run field that identifies a control frame. */
+    public static final int CONTROL_RUN = Integer.MIN_VALUE;
+
+    private static final ControlFrameType[] TYPES = ControlFrameType.values();
+    private static final int TARGET_RUN_OFFSET = 32;
+    private static final int TARGET_PHASE_OFFSET = 36;
+    private static final int ROLE_OFFSET = 40;
+    private static final int MESSAGE_LENGTH_OFFSET = 44;
+    private static final int COUNT_OFFSET = 48;
+    private static final int NEXT_SEQUENCE_OFFSET = 56;
+    private static final int INVALID_COUNT_OFFSET = 64;
+    private static final int OUT_OF_ORDER_COUNT_OFFSET = 72;
+
+    private ControlFrame() {}
+
+    /** Returns whether a message is a control frame. */
+    public static boolean isControl(final DirectBuffer buffer, final int offset, final int length) {
+        return length == FRAME_BYTES
+                && BenchmarkFrame.run(buffer, offset) == CONTROL_RUN
+                && BenchmarkFrame.phase(buffer, offset) >= 0
+                && BenchmarkFrame.phase(buffer, offset) < TYPES.length;
+    }
+
+    /** Returns the type of a control frame. */
+    public static ControlFrameType type(final DirectBuffer buffer, final int offset) {
+        return TYPES[BenchmarkFrame.phase(buffer, offset)];
+    }
+
+    /**
+     * Writes a request to begin a phase.
+     *
+     * @param messageBytes the length of the phase's messages.
+     * @param creditInterval the number of messages per credit, or 0 to disable credits.
+     */
+    public static void writeBegin(
+            final MutableDirectBuffer buffer,
+            final long requestId,
+            final int run,
+            final int phase,
+            final int role,
+            final int messageBytes,
+            final long creditInterval) {
+        writeCommonFields(buffer, ControlFrameType.BEGIN, requestId, run, phase);
+        putInt(buffer, ROLE_OFFSET, role);
+        putInt(buffer, MESSAGE_LENGTH_OFFSET, messageBytes);
+        putLong(buffer, COUNT_OFFSET, creditInterval);
+    }
+
+    /** Writes a request for the progress of a phase. */
+    public static void writeQuery(
+            final MutableDirectBuffer buffer, final long requestId, final int run, final int phase) {
+        writeCommonFields(buffer, ControlFrameType.QUERY, requestId, run, phase);
+    }
+
+    /** Marks the request at offset 0 as sent between two time slices, when the server's costs do not count. */
+    public static void markPaused(final MutableDirectBuffer buffer) {
+        putLong(buffer, NEXT_SEQUENCE_OFFSET, 1);
+    }
+
+    /** Returns whether {@link #markPaused} has marked a request. */
+    public static boolean isPaused(final DirectBuffer buffer, final int offset) {
+        return nextSequence(buffer, offset) == 1;
+    }
+
+    /**
+     * Writes the progress of a phase.
+     *
+     * @param requestId the ID of the request that this responds to, or -1 for a credit.
+     * @param nextSequence the highest sequence number received, plus 1.
+     * @param invalidCount the number of messages with an invalid length, phase or content.
+     * @param outOfOrderCount the number of duplicate or reordered messages.
+     */
+    public static void writeProgress(
+            final MutableDirectBuffer buffer,
+            final long requestId,
+            final int run,
+            final int phase,
+            final long receivedCount,
+            final long nextSequence,
+            final long invalidCount,
+            final long outOfOrderCount) {
+        writeCommonFields(buffer, ControlFrameType.PROGRESS, requestId, run, phase);
+        putLong(buffer, COUNT_OFFSET, receivedCount);
+        putLong(buffer, NEXT_SEQUENCE_OFFSET, nextSequence);
+        putLong(buffer, INVALID_COUNT_OFFSET, invalidCount);
+        putLong(buffer, OUT_OF_ORDER_COUNT_OFFSET, outOfOrderCount);
+    }
+
+    /** Returns the run that the frame refers to. */
+    public static int targetRun(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + TARGET_RUN_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the phase that the frame refers to. */
+    public static int targetPhase(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + TARGET_PHASE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the server role of a request. */
+    public static int role(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + ROLE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the phase's message length from a request. */
+    public static int messageBytes(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + MESSAGE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of messages per credit from a request, or 0 if credits are disabled. */
+    public static long creditInterval(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of messages received, from a response. */
+    public static long receivedCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the highest sequence number received plus 1, from a response. */
+    public static long nextSequence(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + NEXT_SEQUENCE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of messages with an invalid length, phase or content, from a response. */
+    public static long invalidCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + INVALID_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of duplicate or reordered messages, from a response. */
+    public static long outOfOrderCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + OUT_OF_ORDER_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static void writeCommonFields(
+            final MutableDirectBuffer buffer,
+            final ControlFrameType type,
+            final long requestId,
+            final int run,
+            final int phase) {
+        buffer.setMemory(0, FRAME_BYTES, (byte) 0);
+        BenchmarkFrame.writeHeader(buffer, 0, CONTROL_RUN, type.code, requestId, 0, FRAME_BYTES);
+        putInt(buffer, TARGET_RUN_OFFSET, run);
+        putInt(buffer, TARGET_PHASE_OFFSET, phase);
+    }
+
+    private static void putInt(final MutableDirectBuffer buffer, final int offset, final int value) {
+        buffer.putInt(offset, value, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static void putLong(final MutableDirectBuffer buffer, final int offset, final long value) {
+        buffer.putLong(offset, value, ByteOrder.LITTLE_ENDIAN);
+    }
+}

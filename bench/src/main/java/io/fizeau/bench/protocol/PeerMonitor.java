@@ -1,0 +1,31 @@
+package io.fizeau.bench.protocol;
+
+/**
+ * A liveness monitor of the server's process or thread, which a load generator checks while it waits. Thread-safe.
+ */
+public interface PeerMonitor {
+    /** A monitor without any information about the server. */
+    PeerMonitor NONE = new PeerMonitor() {};
+
+    /**
+     * Returns false once the server is known to have exited. Must be cheap, because it is called many times per
+     * second.
+     */
+    default boolean isAlive() {
+        return true;
+    }
+
+    /**
+     * Returns a one-line description of the server's error, or an empty string. May block for a few hundred
+     * milliseconds.
+     */
+    default String diagnosis() {
+        return "";
+    }
+
+    /** Returns an error message with the server's diagnosis appended, if there is one. */
+    default String explain(final String message) {
+        final String diagnosis = diagnosis();
+        return diagnosis.isEmpty() ? message : message + "; " + diagnosis;
+    }
+}

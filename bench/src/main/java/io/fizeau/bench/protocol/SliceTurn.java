@@ -1,0 +1,9 @@
+package io.fizeau.bench.protocol;
+
+/** The permission to run until the next {@link SliceReady}. */
+public enum SliceTurn {
+    /** The fork runs its next slice, or writes its results after the last one. */
+    PROCEED,
+    /** The fork only serves its transport's timers. */
+    KEEP_ALIVE
+}

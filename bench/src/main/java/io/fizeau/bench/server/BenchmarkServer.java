@@ -1,0 +1,98 @@
+package io.fizeau.bench.server;
+
+import io.fizeau.bench.common.host.ProcessMemory;
+import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.protocol.PeerMonitor;
+import io.fizeau.core.address.Address;
+import io.fizeau.transports.datagram.trace.Trace;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The client's handle on the server of a benchmark, wherever the server runs. Thread-safe. */
+public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
+    /** Returns the address that the server listens on. */
+    Address address();
+
+    /**
+     * Returns the cumulative statistics, or empty if they are unavailable. They are complete only for finished phases.
+     */
+    Optional<ServerStatistics> statistics();
+
+    /**
+     * Returns the server's configuration, such as CPU and wait strategy. Unknown values are
+     * {@code unavailable: reason}.
+     */
+    Map<String, String> notes();
+
+    /**
+     * Returns up-to-date {@link #notes()}, which include threads started for connections. May block to query the
+     * server.
+     */
+    default Map<String, String> currentNotes() {
+        return notes();
+    }
+
+    /** Returns the server's process ID, or empty if it is unknown or the server runs on another host. */
+    default OptionalLong pid() {
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Starts measuring system noise in the server process, until {@link #stopNoiseMeasurement()}.
+     *
+     * @implSpec Does nothing if the server has no separate process.
+     */
+    default void startNoiseMeasurement() {}
+
+    /**
+     * Stops the measurement started by {@link #startNoiseMeasurement()}.
+     *
+     * @return a line for {@link ServerNoise#parse}, or {@code unavailable: reason}.
+     */
+    default String stopNoiseMeasurement() {
+        return "unavailable: the server shares the fork's process";
+    }
+
+    /** Makes the server run its periodic duties at a high rate, so that they are compiled before the measurement. May block. */
+    default void setWarmingUp(final boolean isWarmingUp) {}
+
+    /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
+    default Optional<StallLog> drainStalls() {
+        return Optional.empty();
+    }
+
+    /** Returns the JVM version and flags of the server process, or an empty map if there is no separate process. */
+    default Map<String, String> manifest() {
+        return Map.of();
+    }
+
+    /**
+     * Returns the datagram counters summed over all nodes of the server process. The map is empty if there is no
+     * separate process or no node counts datagrams.
+     */
+    default Map<String, Long> datagramCounters() {
+        return Map.of();
+    }
+
+    /**
+     * Returns a snapshot of the traces of all open nodes in the server process. Takes a few milliseconds. The list is
+     * empty if there is no separate process or tracing is off.
+     */
+    default List<Trace> traces() {
+        return List.of();
+    }
+
+    /**
+     * Forces a GC in the server process and returns its memory usage, or empty if there is no separate process or it
+     * does not respond.
+     */
+    default Optional<ProcessMemory> memory() {
+        return Optional.empty();
+    }
+
+    /** Stops the server if this process started it, and waits for its process or thread to terminate. Idempotent. */
+    @Override
+    void close();
+}

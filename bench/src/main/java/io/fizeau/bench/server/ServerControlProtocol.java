@@ -1,0 +1,133 @@
+package io.fizeau.bench.server;
+
+import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.host.ProcessMemory;
+import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.transports.datagram.node.DatagramCounterSource;
+import io.fizeau.transports.datagram.trace.NodeTraces;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * The server side of the control protocol between a benchmark and its server process. Responses are lines on standard
+ * output with a prefix that distinguishes them from plug-in output. Commands are lines on standard input; EOF means
+ * that the parent has exited.
+ */
+public final class ServerControlProtocol {
+    static final String PREFIX = "@fizeau ";
+    static final String LISTENING = "listening ";
+    static final String NOTE = "note ";
+    static final String READY = "ready";
+    static final String FAILED = "failed ";
+    /** Commands from the parent. Each response starts with its command. */
+    static final String STATS = "stats";
+
+    static final String NOISE_BEGIN = "noise-begin";
+    static final String NOISE_END = "noise-end";
+    static final String MANIFEST = "manifest";
+    static final String COUNTERS = "counters";
+    static final String TRACES = "traces";
+    static final String STALLS = "stalls";
+    static final String NOTES = "notes";
+    static final String BEGIN_WARM_UP = "begin-warm-up";
+    static final String END_WARM_UP = "end-warm-up";
+    static final String MEMORY = "memory";
+    private static final String HEAP_KEY = "heapBytes";
+    private static final String OFF_HEAP_KEY = "offHeapBytes";
+
+    private ServerControlProtocol() {}
+
+    /**
+     * Reports the server's address, then responds to commands until EOF.
+     *
+     * @param in the commands from the parent.
+     * @param out the responses to the parent.
+     * @throws IOException if reading a command fails.
+     */
+    public static void serve(final BenchmarkServer server, final InputStream in, final PrintStream out)
+            throws IOException {
+        writeLine(out, LISTENING + server.address().text());
+        server.notes().forEach((name, value) -> writeLine(out, NOTE + name + '=' + value));
+        writeLine(out, READY);
+        final ServerNoise noise = new ServerNoise();
+        final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        for (String command = reader.readLine(); command != null; command = reader.readLine()) {
+            writeLine(out, command + ' ' + respond(command, server, noise));
+        }
+    }
+
+    private static String respond(final String command, final BenchmarkServer server, final ServerNoise noise) {
+        return switch (command) {
+            case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
+            case NOISE_BEGIN -> {
+                noise.begin();
+                yield "";
+            }
+            case NOISE_END -> noise.end();
+            case NOTES -> JsonLine.of(server.notes());
+            case MANIFEST -> JsonLine.of(JvmManifest.read());
+            case COUNTERS -> format(DatagramCounterSource.processTotals());
+            case BEGIN_WARM_UP, END_WARM_UP -> {
+                server.setWarmingUp(command.equals(BEGIN_WARM_UP));
+                yield "";
+            }
+            case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
+            case MEMORY -> format(ProcessMemory.afterCollection());
+            case TRACES -> TraceTransfer.write(NodeTraces.snapshotAll());
+            default -> ""; // unknown command from a newer parent
+        };
+    }
+
+    private static String format(final ProcessMemory memory) {
+        final Map<String, Long> values = new LinkedHashMap<>();
+        values.put(HEAP_KEY, memory.heapBytes());
+        memory.offHeapBytes().ifPresent(bytes -> values.put(OFF_HEAP_KEY, bytes));
+        return format(values);
+    }
+
+    static Optional<ProcessMemory> parseMemory(final String line) {
+        final Map<String, Long> values = parseCounters(line);
+        final Long heap = values.get(HEAP_KEY);
+        final Long offHeap = values.get(OFF_HEAP_KEY);
+        return heap == null
+                ? Optional.empty()
+                : Optional.of(
+                        new ProcessMemory(heap, offHeap == null ? OptionalLong.empty() : OptionalLong.of(offHeap)));
+    }
+
+    private static String format(final Map<String, Long> counters) {
+        return counters.entrySet().stream()
+                .map(entry -> entry.getKey() + '=' + entry.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    static Map<String, Long> parseCounters(final String line) {
+        final Map<String, Long> counters = new LinkedHashMap<>();
+        for (final String pair : line.strip().split(" ", -1)) {
+            final int equals = pair.indexOf('=');
+            if (equals > 0) {
+                counters.put(pair.substring(0, equals), Long.parseLong(pair.substring(equals + 1)));
+            }
+        }
+        return counters;
+    }
+
+    /** Reports a startup failure to the parent. Line breaks in the reason are replaced with spaces. */
+    public static void reportFailure(final PrintStream out, final String reason) {
+        writeLine(out, FAILED + reason.replace('\n', ' '));
+    }
+
+    private static void writeLine(final PrintStream out, final String format) {
+        out.println(PREFIX + format);
+        out.flush();
+    }
+}

@@ -1,0 +1,22 @@
+package io.fizeau.bench.suite.balance;
+
+import io.fizeau.core.address.Address;
+import java.util.Map;
+
+/** A pool of simulated servers, on a thread of this process or on other hosts. */
+interface ServerPool extends AutoCloseable {
+    /** Returns the address of a server. */
+    Address address(int server);
+
+    /** Returns the p99 delay between a response's completion time and its send, since the previous call. */
+    double scheduleLagNs();
+
+    /** Returns the servers' description of their JVM and transport. With several hosts, it is that of the first. */
+    Map<String, String> notes();
+
+    /** Kills a server and discards its requests. It still accepts new connections. */
+    void kill(int server);
+
+    @Override
+    void close();
+}

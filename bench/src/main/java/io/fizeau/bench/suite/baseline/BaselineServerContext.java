@@ -1,0 +1,18 @@
+package io.fizeau.bench.suite.baseline;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The state shared between the serving thread and its owner. Thread-safe. */
+final class BaselineServerContext {
+    final AtomicLong messages = new AtomicLong(); // last published by the serving thread
+    volatile boolean isRunning = true;
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Publishes the count from the serving thread. Needs no full fence because no reader waits on it. */
+    void setReceivedCount(final long count) {
+        messages.lazySet(count);
+    }
+}

@@ -1,0 +1,42 @@
+package io.fizeau.bench.suite.baseline;
+
+import io.fizeau.core.error.TransportException;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The hand-written baselines, each named after the transport that it is compared with. */
+public enum BaselineType {
+    /** Blocking {@code java.net.Socket} streams on both sides. Round trips only. */
+    TCP_BLOCKING,
+    /** Non-blocking {@code SocketChannel}s. Both sides busy-poll. */
+    TCP_NIO,
+    /** Aeron over UDP, an INVOKER driver in each process: one thread sends, polls and invokes. */
+    AERON_UDP,
+    /** Aeron IPC with a SHARED driver in the server process. Both sides busy-poll. */
+    AERON_IPC,
+    /** Two ring buffers between threads of this JVM: the lower bound for all others. Round trips only. */
+    INPROC;
+
+    /** Returns the parameter value, which is the transport's name. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Parses a label.
+     *
+     * @throws TransportException if it is unknown; the message lists the valid labels.
+     */
+    public static BaselineType parse(final String text) {
+        return Arrays.stream(values())
+                .filter(loop -> loop.label().equals(text))
+                .findFirst()
+                .orElseThrow(() -> TransportException.badRequest("loop=" + text + " must be one of "
+                        + Arrays.stream(values()).map(BaselineType::label).collect(Collectors.joining(", "))));
+    }
+
+    boolean isAeron() {
+        return this == AERON_UDP || this == AERON_IPC;
+    }
+}

@@ -1,0 +1,37 @@
+package io.fizeau.bench.suite.baseline;
+
+import java.nio.ByteBuffer;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+
+/** The client side. */
+final class RingRoundTripClient extends BaselineClient implements RoundTripClient {
+    private final RingBuffer out;
+    private final RingBuffer in;
+    private final UnsafeBuffer message;
+    private final MessageHandler onResponse;
+    private long nextSequence;
+    private long responses;
+
+    RingRoundTripClient(final BaselineSettings settings, final RingEchoServer server, final SpinTimeout timeout) {
+        super(settings, () -> {}, timeout); // the rings are garbage-collected
+        this.out = server.in;
+        this.in = server.out;
+        this.message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
+        this.onResponse = (type, buffer, offset, length) -> frames.validate(buffer, offset, length, responses++);
+    }
+
+    @Override
+    public long roundTrip() {
+        final long sequence = nextSequence++;
+        frames.write(message, 0, sequence);
+        while (!out.write(RingRoundTripBaseline.MESSAGE_TYPE, message, 0, messageBytes)) {
+            timeout.idle(sequence);
+        }
+        while (in.read(onResponse, 1) == 0) {
+            timeout.idle(sequence);
+        }
+        return sequence;
+    }
+}

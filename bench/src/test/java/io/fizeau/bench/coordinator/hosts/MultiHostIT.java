@@ -1,0 +1,363 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the launcher on hosts that are network namespaces, with the real ssh and sshd. */
+@Timeout(180)
+class MultiHostIT {
+    private static final List<String> SHORT_RUN = List.of(
+            "--transports",
+            "tcp-nio",
+            "--suites",
+            "roundtrip",
+            "--skip-tck",
+            "--",
+            "-wi",
+            "1",
+            "-w",
+            "100ms",
+            "-i",
+            "1");
+
+    /** Makes each login print to both streams, with invalid UTF-8 and without a final line break. */
+    private static final String BANNERS = """
+            mkdir -p $dir/box2
+            for home in $dir/box1 $dir/box2; do
+                printf '%s' 'printf "Welcome\\n\\377@"; printf "\\377" >&2' >$home/.bashrc
+            done
+            """;
+
+    @Test
+    void shouldMeasureBetweenTwoHostsAndFetchResults() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, BANNERS)) {
+            NamespaceHosts.LauncherProcess run =
+                    hosts.fizeau("run --hosts box1,box2 --rounds 1", SHORT_RUN, "-r", "100ms");
+
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            Path folder = hosts.runFolder();
+            assertThat(run.outputText()).contains("Run folder: " + folder, "network   a TCP connect");
+            JsonNode manifest =
+                    new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
+            assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
+            assertThat(manifest.path("forks").path(0).path("status").asText()).isEqualTo("OK");
+            assertThat(manifest.path("host").path("hostName").asText()).contains("box1");
+            assertThat(folder.resolve("remote/manifest.json")).content().contains("box2", "10.77.0.2");
+            assertThat(folder.resolve("noise.json")).content().contains("server");
+            assertThat(folder.resolve("report.html")).exists();
+            hosts.awaitNoProcesses();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mount -t tmpfs none /usr/lib/jvm, on box1: no Java 17 or newer was found",
+        "mount -t tmpfs -o size=9m none $dir/box1, on box1: .*No space left on device",
+        "rm $dir/key.pub && touch $dir/key.pub, cannot log in to box1 by ssh: .*Permission denied"
+    })
+    void shouldReportUnusableHostInOneLine(String setupScript, String reason) throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, setupScript)) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
+
+            assertThat(run.awaitExit()).isEqualTo(2);
+            assertThat(run.outputText().lines().skip(1))
+                    .singleElement()
+                    .asString()
+                    .containsPattern(reason);
+            hosts.awaitNoProcesses();
+        }
+    }
+
+    /** Returns a JDK of another release than the default of the boxes. */
+    private static Path otherJdk() throws IOException {
+        try (Stream<Path> all = Files.list(Path.of("/usr/lib/jvm"))) {
+            Optional<Path> other = all.filter(
+                            jdk -> !jdk.toString().contains("17") && Files.exists(jdk.resolve("bin/java")))
+                    .findFirst();
+            assumeTrue(other.isPresent(), "there is no other JDK under /usr/lib/jvm");
+            return other.orElseThrow();
+        }
+    }
+
+    private static List<JsonNode> forkNotes(NamespaceHosts hosts) throws IOException {
+        JsonNode forks = new ObjectMapper()
+                .readTree(hosts.runFolder().resolve("manifest.json").toFile())
+                .path("forks");
+        assertThat(forks)
+                .allSatisfy(fork -> assertThat(fork.path("status").asText())
+                        .as(fork.toString())
+                        .isEqualTo("OK"));
+        return forks.findValues("notes");
+    }
+
+    @Test
+    void shouldRejectHostsWhoseDefaultJdksDiffer() throws IOException {
+        try (NamespaceHosts hosts =
+                NamespaceHosts.start(1, "sed -i 's#^SetEnv.*#& FIZEAU_JAVA=" + otherJdk() + "#' $dir/sshd1")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
+
+            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(2);
+            assertThat(run.outputText()).containsPattern("localhost has JDK 17.* and box1 has JDK");
+        }
+    }
+
+    @Test
+    void shouldRejectAJdkThatTheServersHostLacksBeforeMeasuring() throws IOException {
+        Path jdk = otherJdk();
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, "mount -t tmpfs none " + jdk)) {
+            NamespaceHosts.LauncherProcess run =
+                    hosts.fizeau("run --hosts localhost,box1", SHORT_RUN, "-jvm", jdk + "/bin/java");
+
+            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(2);
+            assertThat(run.outputText().lines().skip(1))
+                    .singleElement()
+                    .asString()
+                    .containsPattern("on box1: .*not found");
+            assertThat(hosts.out()).doesNotExist();
+        }
+    }
+
+    @Test
+    void shouldRunTheServerWithTheJdkOptionsAndPluginOfTheClient(@TempDir Path directory) throws IOException {
+        String java = otherJdk() + "/bin/java";
+        Path plugin = PluggedLayer.writeJar(directory);
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+                    "run --hosts box1,box2 --rounds 1 --transports tcp-nio+plugged --plugin " + plugin,
+                    SHORT_RUN.subList(2, SHORT_RUN.size()),
+                    "-r",
+                    "100ms",
+                    "-p",
+                    "serverCpu=0",
+                    "-jvm",
+                    java,
+                    "-jvmArgsAppend",
+                    "-XX:+UseG1GC -Xmx640m");
+
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(forkNotes(hosts)).isNotEmpty().allSatisfy(notes -> {
+                assertThat(notes.path("serverJvm").asText())
+                        .doesNotStartWith("17")
+                        .endsWith("G1 heap 640m");
+                assertThat(notes.path("serverTransport").asText()).endsWith("+plugged");
+                assertThat(notes.path("serverCpu").asText()).isEqualTo("0");
+                for (String note : List.of("Jvm", "JvmArgs", "Build", "Plugins")) {
+                    assertThat(notes.get("server" + note)).as(note).isNotNull().isEqualTo(notes.get("client" + note));
+                }
+            });
+        }
+    }
+
+    @Test
+    void shouldRunSameBuildOnClientAndServer(@TempDir Path directory) throws IOException {
+        Path other = Files.copy(Path.of("target/benchmarks.jar"), directory.resolve("other.jar"));
+        Files.writeString(other, "\0", StandardOpenOption.APPEND);
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run =
+                    hosts.fizeau("run --hosts box1,box2 --rounds 1 --against " + other, SHORT_RUN, "-r", "100ms");
+
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(forkNotes(hosts))
+                    .hasSize(2)
+                    .allSatisfy(notes -> assertThat(notes.get("serverBuild")).isEqualTo(notes.get("clientBuild")))
+                    .extracting(notes -> notes.get("serverBuild"))
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void shouldSpreadBalancedServersWithTheOptionsOfTheClient() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+                    "run --hosts localhost,box1 --rounds 1 --suites balancing --skip-tck -- -wi 0 -r 200ms",
+                    List.of("-p", "policy=random", "-p", "load=0.5", "-jvmArgsAppend", "-Xmx640m"));
+
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(forkNotes(hosts))
+                    .singleElement()
+                    .satisfies(notes ->
+                            assertThat(notes.path("serverJvm").asText()).endsWith("heap 640m"));
+        }
+    }
+
+    @Test
+    void shouldUseOwnerOnlyKeysForOneRunAndDeleteThem() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+                    "run --hosts box1,box2 --rounds 1 --transports tls-nio+aes-gcm",
+                    SHORT_RUN.subList(2, SHORT_RUN.size()),
+                    "-r",
+                    "1s");
+            await().atMost(Duration.ofSeconds(90))
+                    .until(() -> hosts.processes(2).contains("ServerMain"));
+            List<Path> passwords = hosts.find("password");
+            String password = Files.readString(passwords.get(0));
+
+            assertThat(passwords).hasSize(2).allSatisfy(file -> {
+                assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+                assertThat(Files.getPosixFilePermissions(file.getParent().getParent()))
+                        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+            });
+            assertThat(hosts.processes(1) + hosts.processes(2)).doesNotContain(password);
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            assertThat(forkNotes(hosts)).isNotEmpty();
+            hosts.awaitNoProcesses();
+            assertThat(hosts.find("password")).isEmpty();
+            assertThat(hosts.find("pre-shared.key")).isEmpty();
+            assertThat(hosts.runFolder().resolve("manifest.json")).content().doesNotContain(password);
+        }
+    }
+
+    @Test
+    void shouldFinishRunWhenServerHostDies() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run =
+                    hosts.fizeau("run --hosts box1,box2 --rounds 2", SHORT_RUN, "-r", "4s");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> hosts.processes(2).contains("ServerMain"));
+
+            hosts.sh("kill", 2);
+
+            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(1);
+            assertThat(run.outputText()).contains("the server process ended");
+            assertThat(hosts.runFolder().resolve("manifest.json")).exists();
+            hosts.awaitNoProcesses();
+        }
+    }
+
+    @Test
+    void shouldStopClientAndServerAndKeepResultsWhenConnectionBreaks() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run =
+                    hosts.fizeau("run --hosts box1,box2 --rounds 9", SHORT_RUN, "-r", "500ms");
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> !hosts.find("000.json").isEmpty());
+
+            hosts.sh("cut", 1);
+
+            hosts.awaitNoProcesses();
+            assertThat(run.awaitExit()).isNotZero();
+            assertThat(run.outputText()).contains("The results remain on the host: scp -r 'box1:");
+            assertThat(hosts.find("manifest.json"))
+                    .anySatisfy(file -> assertThat(file).content().contains("interrupted after"));
+        }
+    }
+
+    @Test
+    void shouldReplicateToFilesOnSeparateHostsAndRedactEveryFile() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau(
+                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --transports tcp-nio+raft?storage=file",
+                    SHORT_RUN.subList(2, SHORT_RUN.size()),
+                    "-r",
+                    "100ms");
+
+            assertThat(run.awaitExit()).as(run.outputText()).isZero();
+            try (Stream<Path> files = Files.walk(hosts.runFolder())) {
+                assertThat(files.filter(Files::isRegularFile))
+                        .contains(hosts.runFolder().resolve("remote/manifest-2.json"))
+                        .allSatisfy(file -> assertThat(file)
+                                .content(StandardCharsets.ISO_8859_1)
+                                .doesNotContainPattern("\\bbox[12]\\b|10\\.77\\.0\\."));
+            }
+            hosts.awaitNoProcesses();
+            assertThat(hosts.find("logs")).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldFailAndKeepRemoteResultsWhenOutIsUnwritable() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
+            NamespaceHosts.LauncherProcess run =
+                    hosts.fizeau("run --hosts box1,localhost --rounds 1", SHORT_RUN, "-r", "100ms");
+            await().atMost(Duration.ofSeconds(60)).until(() -> run.outputText().contains("Connecting"));
+            Files.createFile(hosts.out());
+
+            assertThat(run.awaitExit()).as(run.outputText()).isEqualTo(4);
+            assertThat(run.outputText()).contains("scp -r 'box1:");
+            assertThat(hosts.find("000.json")).hasSize(1);
+
+            NamespaceHosts.LauncherProcess next = hosts.fizeau("run --hosts box1,localhost", SHORT_RUN);
+            assertThat(next.awaitExit()).isEqualTo(2);
+            assertThat(next.outputText()).contains("--out").doesNotContain("Connecting");
+        }
+    }
+
+    @Test
+    void shouldNotRunCommandsThatAHostSendsToItsControlSocket() throws IOException {
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
+            NamespaceHosts.LauncherProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN, "-r", "60s");
+            await().atMost(Duration.ofSeconds(90))
+                    .until(() -> hosts.processes(1).contains("ServerMain"));
+            Path socket = hosts.find("link").get(0);
+            Path victim = hosts.out().resolveSibling("victim");
+
+            assertThat(send(socket, "start 0\t-Xlog:gc:file=" + victim + "\t-version"))
+                    .contains("malformed");
+            assertThat(send(socket, "start SERVER\t0\ttcp-nio\t/jdk /x.jar \tSPIN\tnone"))
+                    .contains("rejected");
+            assertThat(send(socket, "start SERVER\t1\ttcp-nio\t/jdk /x.jar \tSPIN\tnone"))
+                    .contains("rejected");
+            assertThat(send(socket, "members 2000000000")).contains("limit");
+            assertThat(send(socket, "reach aeron:ipc?dir=/home#1")).contains("rejected");
+            assertThat(victim).doesNotExist();
+            run.process().children().forEach(ProcessHandle::destroy);
+            run.awaitExit();
+        }
+    }
+
+    private static String send(Path socket, String request) throws IOException {
+        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            channel.write(StandardCharsets.UTF_8.encode(request + '\n'));
+            return new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void shouldReplaceModifiedCachedFilesAndEvictOnlyItsOwn() throws IOException {
+        String staleCache = """
+                cache=$dir/box1/.cache/fizeau/hosts; old=$cache/0123456789abcdef01234567
+                mkdir -p $old/lib $old/runs $cache/notes
+                touch $old/lib/results.jar $old/runs/keep $cache/notes/keep
+                touch -t 200001010000 $old $cache/notes
+                """;
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, staleCache)) {
+            // The missing JDK is detected after Fizeau has been installed.
+            String command = "run --hosts localhost,box1 --java /missing/bin/java";
+            hosts.fizeau(command, SHORT_RUN).awaitExit();
+            assertThat(hosts.find("keep")).hasSize(2);
+            assertThat(hosts.find("0123456789abcdef01234567/lib")).isEmpty();
+            Path jar = hosts.find("benchmarks.jar").stream()
+                    .filter(file -> !Files.isSymbolicLink(file))
+                    .findFirst()
+                    .orElseThrow();
+            Files.writeString(jar, "modified", StandardOpenOption.APPEND);
+
+            hosts.fizeau(command, SHORT_RUN).awaitExit();
+
+            assertThat(Files.mismatch(jar, Path.of("target/benchmarks.jar"))).isEqualTo(-1);
+        }
+    }
+}

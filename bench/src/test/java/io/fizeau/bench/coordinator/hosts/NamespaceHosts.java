@@ -1,0 +1,177 @@
+package io.fizeau.bench.coordinator.hosts;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Test hosts implemented as network namespaces; see boxes.sh. Commands start on box 0. */
+final class NamespaceHosts implements AutoCloseable {
+    private static final String SCRIPT =
+            Path.of("src/test/resources/boxes.sh").toAbsolutePath().toString();
+    private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
+
+    private final Path directory;
+    private final int count;
+
+    private NamespaceHosts(Path directory, int count) {
+        this.directory = directory;
+        this.count = count;
+    }
+
+    /**
+     * Starts the hosts.
+     *
+     * @param setupScript a script that runs on box 1 before its sshd starts.
+     */
+    static NamespaceHosts start(int count, String setupScript) throws IOException {
+        assumeTrue(
+                sh("[ $(id -u) = 0 ] && ip netns list && unshare --net true") == 0,
+                "needs root and network namespaces");
+        assumeTrue(sh("[ -x /usr/sbin/sshd ] && command -v ssh") == 0, "needs ssh and sshd: install openssh-server");
+        assumeTrue(Files.exists(Path.of("target/benchmarks.jar")), "target/benchmarks.jar is not built");
+        NamespaceHosts boxes = new NamespaceHosts(Files.createTempDirectory(Path.of("/tmp"), "box"), count);
+        // Uses the layout of a release, so that the launcher builds nothing.
+        Path lib = Files.createDirectories(boxes.directory.resolve("release/lib"));
+        Files.copy(SOURCES.resolve("fizeau"), lib.resolveSibling("fizeau"));
+        Files.createSymbolicLink(lib.resolve("benchmarks.jar"), SOURCES.resolve("bench/target/benchmarks.jar"));
+        Files.createSymbolicLink(lib.resolve("results.jar"), SOURCES.resolve("results/target/results.jar"));
+        Files.writeString(boxes.directory.resolve("box1.sh"), setupScript + '\n');
+        boxes.sh("start", count);
+        return boxes;
+    }
+
+    void sh(String command, int box) {
+        int status = sh("sh " + SCRIPT + ' ' + command + ' ' + directory + ' ' + box);
+        if (status != 0) {
+            throw new IllegalStateException(command + " ended with status " + status);
+        }
+    }
+
+    private static int sh(String script) {
+        try {
+            return new ProcessBuilder("sh", "-c", script)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Starts the launcher at box 0, as a user would. */
+    LauncherProcess fizeau(String command, List<String> arguments, String... extraArguments) throws IOException {
+        List<String> all = new ArrayList<>(List.of(
+                "nsenter", "--net=/run/netns/" + directory.getFileName() + "-0", directory + "/release/fizeau"));
+        all.addAll(Arrays.asList(command.split(" ")));
+        if (!command.startsWith("show")) {
+            all.addAll(2 + all.indexOf(directory + "/release/fizeau"), List.of("--out", out().toString()));
+        }
+        all.addAll(arguments);
+        all.addAll(Arrays.asList(extraArguments));
+        Path outputFile = Files.createTempFile(directory, "said", ".txt");
+        ProcessBuilder builder =
+                new ProcessBuilder(all).redirectErrorStream(true).redirectOutput(outputFile.toFile());
+        builder.environment().put("FIZEAU_SSH", "ssh -F " + directory.resolve("config"));
+        builder.environment().put("SLURM_CONF", directory.resolve("slurm.conf").toString());
+        // Ignores other JMH instances on this machine.
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djmh.ignoreLock=true");
+        return new LauncherProcess(builder.start(), outputFile);
+    }
+
+    /** Returns the command lines of the processes on a box, except for ssh. */
+    String processes(int box) {
+        Path outputFile = directory.resolve("processes");
+        sh("sh " + SCRIPT + " pids " + directory + ' ' + box + " > " + outputFile);
+        return text(outputFile);
+    }
+
+    /** Returns whether Slurm has no pending or running job. */
+    boolean isQueueEmpty() {
+        return sh("sh " + SCRIPT + " drained " + directory) == 0;
+    }
+
+    /** Returns the output of all Slurm jobs, for a failure message. */
+    String jobLogs() throws IOException {
+        try (Stream<Path> logs = Files.list(runFolder().resolve("logs"))) {
+            return logs.sorted().map(NamespaceHosts::text).collect(Collectors.joining("\n"));
+        }
+    }
+
+    /** Waits until every process that a run started has exited. */
+    void awaitNoProcesses() {
+        for (int box = 1; box <= count; box++) {
+            int index = box;
+            await().atMost(Duration.ofSeconds(30)).until(() -> processes(index).isBlank());
+        }
+    }
+
+    /** Returns the files with the given name on all boxes. */
+    List<Path> find(String name) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.filter(file -> file.endsWith(name)).toList();
+        }
+    }
+
+    /** Returns the directory for --out, whose name needs quoting for both sh and sbatch. */
+    Path out() {
+        return directory.resolve("Bob's \"runs\" #1 %j");
+    }
+
+    Path runFolder() throws IOException {
+        try (Stream<Path> runs = Files.list(out())) {
+            return runs.findFirst().orElseThrow();
+        }
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        sh("stop", 0);
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /** A running launcher. */
+    record LauncherProcess(Process process, Path output) {
+        int awaitExit() {
+            try {
+                if (!process.waitFor(120, TimeUnit.SECONDS)) {
+                    process.destroyForcibly();
+                    throw new IllegalStateException("the launcher did not exit: " + outputText());
+                }
+                return process.exitValue();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        String outputText() {
+            return text(output).replaceAll("(?m)^Picked up .*\\R", "");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.fizeau.bench.coordinator.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fizeau.bench.coordinator.plan.PlannedRow;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.impair.Impairment;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LinkRequirementsTest {
+    private static final PlannedRow PLAIN = row(Map.of("transport", "tcp-nio"));
+    private static final PlannedRow UNIMPAIRED = row(Map.of("transport", "tcp-nio", "impair", "none"));
+    private static final PlannedRow IMPAIRED = row(Map.of("transport", "tcp-nio", "impair", "loss=1%:delay=2ms"));
+
+    @Test
+    void shouldNotNeedLinkWithoutImpairment() {
+        final LinkRequirements requirements = new LinkRequirements(List.of(PLAIN));
+        assertThat(requirements.needsLink()).isFalse();
+        assertThat(requirements.describe(Optional.empty())).isEqualTo("none");
+    }
+
+    @Test
+    void shouldUseImpairmentOfRow() {
+        final LinkRequirements requirements = new LinkRequirements(List.of(IMPAIRED));
+        assertThat(requirements.needsLink()).isTrue();
+        assertThat(requirements.impairment(IMPAIRED)).isEqualTo(Impairment.parse("loss=1%:delay=2ms"));
+    }
+
+    @Test
+    void shouldUseLinkForUnimpairedRowOfGrid() {
+        assertThat(new LinkRequirements(List.of(UNIMPAIRED, IMPAIRED)).usesLink(UNIMPAIRED))
+                .isTrue();
+    }
+
+    @Test
+    void shouldNeedALinkToPinTcp() {
+        final PlannedRow pinned = row(Map.of("transport", "tcp-nio", "congestion", "reno"));
+        assertThat(new LinkRequirements(List.of(pinned)).needsLink()).isTrue();
+    }
+
+    @Test
+    void shouldRejectLinkWithoutImpairment() {
+        assertThatThrownBy(() -> new LinkRequirements(List.of(PLAIN)).choose("tun"))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContaining("--impair");
+    }
+
+    @Test
+    void shouldListKnownLinksWhenNameIsUnknown() {
+        assertThatThrownBy(() -> new LinkRequirements(List.of(IMPAIRED)).choose("rope"))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContaining("rope")
+                .hasMessageContaining("tun");
+    }
+
+    @Test
+    void shouldDeriveDistinctSeedPerRound() {
+        assertThat(EmulatedRunLink.roundSeed(42, 0)).isEqualTo(EmulatedRunLink.roundSeed(42, 0));
+        assertThat(List.of(
+                        EmulatedRunLink.roundSeed(42, 0),
+                        EmulatedRunLink.roundSeed(42, 1),
+                        EmulatedRunLink.roundSeed(43, 0),
+                        EmulatedRunLink.roundSeed(41, 1)))
+                .doesNotHaveDuplicates();
+    }
+
+    private static PlannedRow row(final Map<String, String> params) {
+        return new PlannedRow("io.fizeau.bench.suite.Some.method", params, "method", 1);
+    }
+}

@@ -1,0 +1,72 @@
+package io.fizeau.bench.coordinator.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.core.registry.Transports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TckCacheTest {
+    private static final TckEntry PASSED = new TckEntry("PASSED", 70, 0, 3, "");
+    private static final TckEntry FAILED = new TckEntry("FAILED", 69, 1, 3, "shouldEcho: no answer in time");
+
+    @TempDir
+    Path directory;
+
+    private TckCache cache;
+
+    @BeforeEach
+    void open() {
+        cache = new TckCache(directory, Transports.installed(), "0123abcd");
+    }
+
+    @Test
+    void shouldCachePassedResult() {
+        cache.store("tcp-nio", PASSED);
+
+        assertThat(new TckCache(directory, Transports.installed(), "0123abcd").find("tcp-nio"))
+                .contains(PASSED);
+        assertThat(new TckCache(directory, Transports.installed(), "another").find("tcp-nio"))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldNotCacheFailure() {
+        cache.store("tcp-nio", FAILED);
+
+        assertThat(cache.find("tcp-nio")).isEmpty();
+    }
+
+    @Test
+    void shouldEvictPassedResultOnFailure() {
+        cache.store("tcp-nio", PASSED);
+        cache.store("tcp-nio", FAILED);
+
+        assertThat(cache.find("tcp-nio")).isEmpty();
+    }
+
+    @Test
+    void shouldIgnoreFailureCachedByEarlierVersion() throws IOException {
+        cache.store("tcp-nio", PASSED);
+        try (Stream<Path> files = Files.list(directory)) {
+            Path file = files.findFirst().orElseThrow();
+            Files.writeString(file, Files.readString(file).replace("PASSED", "FAILED"));
+        }
+
+        assertThat(cache.find("tcp-nio")).isEmpty();
+    }
+
+    /** A third-party layer makes a built-in transport count as new. */
+    @Test
+    void shouldRunFullTckUnlessAllPartsAreBuiltIn() {
+        assertThat(TckResults.isBuiltIn("tcp-nio+crc32c")).isTrue();
+        assertThat(TckResults.isBuiltIn("tcp-nio+burn")).isFalse();
+        assertThat(TckResults.isBuiltIn("faulty")).isFalse();
+    }
+}

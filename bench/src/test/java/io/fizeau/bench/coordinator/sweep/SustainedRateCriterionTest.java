@@ -1,0 +1,157 @@
+package io.fizeau.bench.coordinator.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.fork.load.Arrivals;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SustainedRateCriterionTest {
+    private static final Arrivals TEN_K = Arrivals.parse("constant", 10_000, 0);
+    private static final SustainedRateCriterion NO_SLO = new SustainedRateCriterion(List.of(), true, true);
+
+    @Test
+    void shouldPassWithoutViolations() {
+        assertThat(NO_SLO.evaluate(metrics(10_000, 10_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1))
+                .isEqualTo(new ProbeEvaluation(ProbeOutcome.PASS, "", true));
+    }
+
+    @Test
+    void shouldFailWhenMessagesWereNotAccepted() {
+        ProbeEvaluation evaluation =
+                NO_SLO.evaluate(metrics(10_000, 9_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1);
+
+        assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.FAIL);
+        assertThat(evaluation.reason()).isEqualTo("accepted 90.0 % of the scheduled messages");
+        assertThat(evaluation.isRateAchieved()).isFalse();
+    }
+
+    @Test
+    void shouldFailWhenBacklogDrainsAfterMeasurement() {
+        ProbeEvaluation evaluation = NO_SLO.evaluate(
+                new ProbeMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0), TEN_K, 1);
+
+        assertThat(evaluation.reason()).isEqualTo("sent 61.0 % of the rate");
+        assertThat(evaluation.isRateAchieved()).isFalse();
+    }
+
+    @Test
+    void shouldToleratePoissonVariance() {
+        ProbeMetrics metrics = new ProbeMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0);
+
+        assertThat(NO_SLO.evaluate(metrics, Arrivals.parse("poisson", 10_000, 0), 1)
+                        .outcome())
+                .isEqualTo(ProbeOutcome.PASS);
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(ProbeOutcome.FAIL);
+    }
+
+    @Test
+    void shouldFailOnLossOnlyIfTransportIsReliable() {
+        ProbeMetrics metrics = metrics(10_000, 10_000, 1, steady(20_000), scheduleLag(500));
+
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).reason()).isEqualTo("1 message lost by a reliable transport");
+        assertThat(new SustainedRateCriterion(List.of(), false, true)
+                        .evaluate(metrics, TEN_K, 1)
+                        .outcome())
+                .isEqualTo(ProbeOutcome.PASS);
+    }
+
+    @Test
+    void shouldAttributeSloViolationToScheduleLag() {
+        assertThat(withSlo("p50=40us")
+                        .evaluate(metrics(10_000, 10_000, 0, steady(50_000), scheduleLag(20_000)), TEN_K, 1)
+                        .reason())
+                .isEqualTo("load generator schedule lag: p99 20.0 us");
+        // The schedule lag may be 10% of the response time, or 10 us.
+        assertThat(withSlo("p50=400us")
+                        .evaluate(metrics(10_000, 10_000, 0, steady(500_000), scheduleLag(20_000)), TEN_K, 1)
+                        .reason())
+                .startsWith("p50 500.")
+                .endsWith("limit p50=400us");
+        assertThat(withSlo("p50=8us")
+                        .evaluate(metrics(10_000, 10_000, 0, steady(9_000), scheduleLag(9_000)), TEN_K, 1)
+                        .reason())
+                .startsWith("p50 9.")
+                .endsWith("limit p50=8us");
+    }
+
+    @Test
+    void shouldPassDespiteScheduleLagIfSloIsMet() {
+        assertThat(withSlo("p50=60us")
+                        .evaluate(metrics(10_000, 10_000, 0, steady(50_000), scheduleLag(20_000)), TEN_K, 1)
+                        .outcome())
+                .isEqualTo(ProbeOutcome.PASS);
+        assertThat(NO_SLO.evaluate(metrics(10_000, 10_000, 0, steady(50_000), scheduleLag(20_000)), TEN_K, 1)
+                        .outcome())
+                .isEqualTo(ProbeOutcome.PASS);
+    }
+
+    @Test
+    void shouldFailWhenAPercentileIsOverItsLimit() {
+        ProbeMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000, 200, 200), scheduleLag(500));
+
+        assertThat(withSlo("p99=100us").evaluate(metrics, TEN_K, 1).reason())
+                .startsWith("p99 30")
+                .endsWith("limit p99=100us");
+        assertThat(withSlo("p50=10us,p99=1ms").evaluate(metrics, TEN_K, 1).reason())
+                .startsWith("p50 20.0 us");
+        assertThat(withSlo("p50=50us").evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(ProbeOutcome.PASS);
+        assertThat(withSlo("max=100us").evaluate(metrics, TEN_K, 1).reason()).startsWith("max 3");
+    }
+
+    @Test
+    void shouldBeInconclusiveWhenTailIsOneEpisode() {
+        // 200 consecutive messages of 10,000 are slow, which is a single episode.
+        ProbeMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000, 200, 1), scheduleLag(500));
+
+        ProbeEvaluation evaluation = withSlo("p99=100us").evaluate(metrics, TEN_K, 1);
+
+        assertThat(evaluation.outcome()).isEqualTo(ProbeOutcome.INCONCLUSIVE);
+        assertThat(evaluation.reason()).startsWith("p99 is inconclusive");
+        assertThat(withSlo("p99=1ms").evaluate(metrics, TEN_K, 1).outcome())
+                .as("not even the maximum is over the limit")
+                .isEqualTo(ProbeOutcome.PASS);
+        assertThat(withSlo("p99=10us").evaluate(metrics, TEN_K, 1).reason())
+                .as("the median is over the limit already")
+                .startsWith("p50 ");
+    }
+
+    private static SustainedRateCriterion withSlo(String slo) {
+        return new SustainedRateCriterion(SloLimit.parse(List.of(slo.split(","))), true, true);
+    }
+
+    private static ProbeMetrics metrics(
+            double scheduled,
+            double accepted,
+            double lost,
+            LatencyDistribution response,
+            LatencyDistribution scheduleLag) {
+        return new ProbeMetrics(accepted, response, scheduleLag, scheduled, accepted, lost, 0, 0, 0);
+    }
+
+    /** Returns a constant distribution without episodes, as the sending thread records it. */
+    private static LatencyDistribution scheduleLag(long ns) {
+        LatencyRecorder recorder = LatencyRecorder.withoutEpisodes();
+        for (int i = 0; i < 10_000; i++) {
+            recorder.record(ns);
+        }
+        return recorder.drain();
+    }
+
+    private static LatencyDistribution steady(long ns) {
+        return tail(ns, ns, 0, 1);
+    }
+
+    /** Returns 10,000 values with the given number of slow ones, spread over the given number of episodes. */
+    private static LatencyDistribution tail(long ns, long slowNs, int slow, int episodes) {
+        LatencyRecorder recorder = LatencyRecorder.withEpisodes();
+        int each = slow / episodes;
+        for (int i = 0; i < 10_000; i++) {
+            int position = i % (10_000 / episodes);
+            recorder.record(position < each ? slowNs + i : ns);
+        }
+        return recorder.drain();
+    }
+}

@@ -1,0 +1,109 @@
+package io.fizeau.core.layer;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Connection;
+import io.fizeau.core.transport.Listener;
+import io.fizeau.core.transport.NodeContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts and reports the dropped messages and the rejection of one layered connection. Only the delivering thread may
+ * record a drop; any thread may reject.
+ */
+public final class RejectionReporter {
+    private final String layerName;
+    private final NodeContext context;
+    private final @Nullable RejectionCounters counters; // null on the client side
+    private boolean isDropReported; // delivering thread only
+
+    /**
+     * Creates the reporter for one connection.
+     *
+     * @param context provides the error handler.
+     * @param counters the listener's counters, or null on the client side.
+     */
+    public RejectionReporter(
+            final String layerName, final NodeContext context, final @Nullable RejectionCounters counters) {
+        this.layerName = layerName;
+        this.context = context;
+        this.counters = counters;
+    }
+
+    /** Counts a dropped message, and reports the first drop that has a reason. Called by the delivering thread. */
+    void drop(final Connection connection, final @Nullable String reason) {
+        if (counters != null) {
+            counters.incrementDropped();
+        }
+        if (reason != null && !isDropReported) {
+            isDropReported = true;
+            report(connection, "dropped a message (further drops are not reported): " + reason);
+        }
+    }
+
+    /**
+     * Counts and reports a rejection, and closes the underlying connection. The reason is a phrase without a full stop.
+     */
+    public void reject(final Connection connection, final @Nullable String reason) {
+        countRejected();
+        report(connection, "closed: " + reason);
+        connection.close();
+    }
+
+    /** Counts and reports that the peer closed the connection during the handshake. */
+    void reportAbortedHandshake(final Connection connection) {
+        countRejected();
+        report(connection, "was closed by the peer during the handshake; the keys of client and server may differ");
+    }
+
+    private void countRejected() {
+        if (counters != null) {
+            counters.incrementRejected();
+        }
+    }
+
+    private void report(final Connection connection, final String detail) {
+        context.errors()
+                .onError(new TransportException(
+                        counters == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
+                        layerName
+                                + (counters == null ? ": connection to " : ": connection from ")
+                                + connection.remoteAddress().text()
+                                + ' '
+                                + detail));
+    }
+
+    record CountingListener(Listener below, RejectionCounters counters) implements Listener {
+        @Override
+        public Address address() {
+            return below.address();
+        }
+
+        @Override
+        public ThreadingMode threadingMode() {
+            return below.threadingMode();
+        }
+
+        @Override
+        public long acceptedCount() {
+            return below.acceptedCount();
+        }
+
+        @Override
+        public long rejectedCount() {
+            return below.rejectedCount() + counters.rejected.get();
+        }
+
+        @Override
+        public long droppedCount() {
+            return below.droppedCount() + counters.dropped.get();
+        }
+
+        @Override
+        public void close() {
+            below.close();
+        }
+    }
+}

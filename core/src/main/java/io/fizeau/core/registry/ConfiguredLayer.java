@@ -1,0 +1,7 @@
+package io.fizeau.core.registry;
+
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Layer;
+
+/** A layer with its settings. */
+record ConfiguredLayer(Layer layer, Settings settings) {}

@@ -1,0 +1,40 @@
+package io.fizeau.results.cli;
+
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.Run;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The runs that a command reads: those named on the command line, or else all. Populated by picocli. */
+final class RunListParameter {
+    @Parameters(
+            paramLabel = "RUN",
+            arity = "0..*",
+            description = "run folders or packed runs, their names or labels under --runs, JMH JSON files, or '"
+                    + RunResolver.LATEST + "' (default: all runs under --runs)")
+    private List<String> arguments = new ArrayList<>();
+
+    @Mixin
+    private RunsDirectoryOption runs = new RunsDirectoryOption();
+
+    boolean areNamed() {
+        return !arguments.isEmpty();
+    }
+
+    /** Reads the only named run, or the latest if none is named. */
+    Run readOne(final String option) {
+        if (arguments.size() > 1) {
+            throw new ResultsException(option + " takes one run, but " + arguments.size() + " were given");
+        }
+        return runs.read(arguments.isEmpty() ? RunResolver.LATEST : arguments.get(0));
+    }
+
+    List<Path> locations() {
+        return arguments.isEmpty()
+                ? runs.all()
+                : arguments.stream().map(runs::resolve).toList();
+    }
+}

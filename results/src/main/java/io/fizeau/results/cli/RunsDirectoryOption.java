@@ -1,0 +1,36 @@
+package io.fizeau.results.cli;
+
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunReader;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The {@code --runs} option: the directory in which run names are resolved. Populated by picocli. */
+final class RunsDirectoryOption {
+    @Option(
+            names = "--runs",
+            paramLabel = "DIR",
+            defaultValue = "${sys:fizeau.home:-.}/results/runs",
+            description = "the directory of the run folders (default: ${DEFAULT-VALUE})")
+    private Path directory = Path.of("results", "runs");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    Path resolve(final String argument) {
+        return RunResolver.resolve(directory, argument);
+    }
+
+    Run read(final String argument) {
+        final Run run = RunReader.read(resolve(argument));
+        ConsoleMessages.printProblems(spec.commandLine().getErr(), run.files().warnings());
+        return run;
+    }
+
+    List<Path> all() {
+        return RunResolver.all(directory);
+    }
+}

@@ -1,0 +1,29 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.stats.RatioEstimate;
+
+/** How the two sides of a comparison were measured, which determines the unit of sampling and the confidence level. */
+public enum ComparisonDesign {
+    /** Interleaved: the fork is the sample, and the forks of one round are a pair. */
+    PAIRED,
+    /** Like {@link #PAIRED}, but with a data-dependent stopping rule; see {@link SequentialStoppingRule}. */
+    SEQUENTIAL,
+    /** In several sessions per side: the session is the sample. */
+    SESSIONS,
+    /** At different times, with only one session on a side: there is no verdict. */
+    SESSION_CONFOUNDED;
+
+    /** Returns the confidence level of the intervals. One minus it is the significance level after Holm's correction. */
+    public double confidence() {
+        return this == SEQUENTIAL ? SequentialStoppingRule.CONFIDENCE : RatioEstimate.CONFIDENCE;
+    }
+
+    /** Returns the heading of a column of intervals, such as {@code 95 % CI}. */
+    public String intervalHeading() {
+        return Math.round(100 * confidence()) + " % CI";
+    }
+
+    double significance() {
+        return Math.round(100 * (1 - confidence())) / 100.0;
+    }
+}

@@ -1,0 +1,29 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.stats.RankComparison;
+import io.fizeau.results.stats.RatioEstimate;
+import java.util.List;
+
+/**
+ * The values that were tested: one per fork or per session.
+ *
+ * @param isPaired whether equal indexes belong to the same round. A round without a value is then NaN.
+ */
+public record ComparisonSamples(boolean isPaired, List<Double> baseline, List<Double> candidate) {
+    /** Returns the estimate of the ratio. */
+    public RatioEstimate ratio() {
+        return isPaired
+                ? RatioEstimate.paired(array(baseline), array(candidate))
+                : RatioEstimate.unpaired(array(baseline), array(candidate));
+    }
+
+    RankComparison ranks() {
+        return isPaired
+                ? RankComparison.paired(array(baseline), array(candidate))
+                : RankComparison.unpaired(array(baseline), array(candidate));
+    }
+
+    static double[] array(final List<Double> values) {
+        return values.stream().mapToDouble(Double::doubleValue).toArray();
+    }
+}

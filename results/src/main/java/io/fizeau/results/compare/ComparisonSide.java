@@ -1,0 +1,25 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.run.Run;
+import java.util.List;
+
+/**
+ * The baseline or the candidate of a comparison.
+ *
+ * @param label the name in tables.
+ * @param sessions one or more runs, made at different times.
+ */
+public record ComparisonSide(String label, List<Run> sessions) {
+    /** Copies the list. */
+    public ComparisonSide {
+        sessions = List.copyOf(sessions);
+        if (sessions.isEmpty()) {
+            throw new IllegalArgumentException("side '" + label + "' has no session: at least one is needed");
+        }
+    }
+
+    /** Returns a side that consists of one session. */
+    public static ComparisonSide of(final Run run) {
+        return new ComparisonSide(run.name(), List.of(run));
+    }
+}

@@ -1,0 +1,10 @@
+package io.fizeau.results.compare;
+
+/**
+ * A manifest field that differs between the two sides.
+ *
+ * @param field the path, such as {@code host.cpuModel}.
+ * @param base the baseline's value; distinct values of several sessions are joined, and a missing one is empty.
+ * @param candidate the candidate's value, in the same form.
+ */
+public record ManifestDifference(String field, String base, String candidate) {}

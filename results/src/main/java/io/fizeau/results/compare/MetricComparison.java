@@ -1,0 +1,144 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.document.Fields;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.stats.RankComparison;
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * One metric of a row compared with its baseline. Immutable.
+ *
+ * @param baseline the baseline's row; the same key as {@code row} if two runs are compared.
+ * @param metric the metric, with the threshold that was applied.
+ * @param ratio the estimate of {@code value} divided by {@code baselineValue}.
+ * @param holmP the p-value after Holm's correction; NaN if there was no test.
+ * @param familySize the number of comparisons that were corrected together; 1 if there was no test.
+ * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
+ */
+public record MetricComparison(
+        RowKey baseline,
+        RowKey row,
+        Metric metric,
+        MetricValue baselineValue,
+        MetricValue value,
+        ComparisonDesign design,
+        ComparisonSamples samples,
+        RatioEstimate ratio,
+        double holmP,
+        int familySize,
+        Verdict verdict,
+        List<String> notes) {
+    /** From this factor on, a multiple is easier to read than a percentage. */
+    private static final double MIN_FACTOR = 2;
+
+    MetricComparison withTest(final int size, final double adjustedP, final Verdict newVerdict) {
+        final boolean ranksDiffer =
+                newVerdict == Verdict.INCONCLUSIVE && samples.ranks().pValue() < design.significance() / size;
+        final Stream<String> rankNote = ranksDiffer
+                ? Stream.of(String.format(
+                        Locale.ROOT,
+                        "the ranks differ (p %.3f), but the means do not: outliers may hide a difference",
+                        samples.ranks().pValue()))
+                : Stream.empty();
+        return new MetricComparison(
+                baseline,
+                row,
+                metric,
+                baselineValue,
+                value,
+                design,
+                samples,
+                ratio,
+                adjustedP,
+                size,
+                newVerdict,
+                Stream.concat(notes.stream(), rankNote).toList());
+    }
+
+    /**
+     * Returns the rank test, which is reported with the t test but does not affect the verdict. It is NaN without a
+     * ratio.
+     */
+    public RankComparison ranks() {
+        return Double.isNaN(reportedRatio()) ? new RankComparison(Double.NaN, Double.NaN) : samples.ranks();
+    }
+
+    /** Returns the ratio to report. It is NaN if a side is invalid. */
+    public double reportedRatio() {
+        final double valueRatio = value.value() / baselineValue.value();
+        return verdict == Verdict.INVALID
+                        || verdict == Verdict.INVALID_BASELINE
+                        || verdict == Verdict.NO_RATIO
+                        || !Double.isFinite(valueRatio)
+                ? Double.NaN
+                : valueRatio;
+    }
+
+    /** Returns the ratio with three significant digits, or four if its interval is narrower than they can show. */
+    public String ratioText() {
+        return hasInterval() && ratio.halfWidth() < 0.05 && reportedRatio() >= 1 && reportedRatio() < 10
+                ? String.format(Locale.ROOT, "%.3f", reportedRatio())
+                : NumberFormats.significant(reportedRatio());
+    }
+
+    /** Returns the confidence interval, such as {@code 0.712-1.119}, or an empty string if there is none. */
+    public String intervalText() {
+        return hasInterval() ? NumberFormats.interval(ratio.low(), ratio.high(), ratio.ratio()) : "";
+    }
+
+    /** Returns the ratio in words, such as {@code 23.1 times lower} or {@code 12 % higher}. */
+    public String changeText() {
+        final double valueRatio = reportedRatio();
+        final double factor = Math.max(valueRatio, 1 / valueRatio);
+        return (factor >= MIN_FACTOR
+                        ? NumberFormats.significant(factor) + " times"
+                        : NumberFormats.percent(Math.abs(valueRatio - 1)))
+                + (valueRatio < 1 ? " lower" : " higher");
+    }
+
+    /** Returns the metric, both values and the change, such as {@code p50 2.00 us vs. 1.00 us, 2.00 times higher}. */
+    public String valuesText() {
+        return metric.label() + ' ' + value.text() + " vs. " + baselineValue.text()
+                + (reportedRatio() > 0 ? ", " + changeText() : "");
+    }
+
+    /** Returns the minimum detectable effect as a fraction, or NaN without an interval. */
+    public double detectableEffect() {
+        return hasInterval()
+                ? ratio.detectableEffect((int) Math.round(familySize * Verdict.SIGNIFICANCE / design.significance()))
+                : Double.NaN;
+    }
+
+    /** Returns the logarithm of the ratio, with the sign that makes worse positive; 0 without a ratio. */
+    public double logRegression() {
+        final double log = reportedRatio() > 0 ? Math.log(reportedRatio()) : 0;
+        return metric.better() == MetricDirection.HIGHER ? -log : log;
+    }
+
+    /** Returns the CSV columns for the ratio, the test and the verdict. */
+    public Fields columns() {
+        final RatioEstimate shown = hasInterval() ? ratio : RatioEstimate.NONE;
+        return new Fields()
+                .with("ratio", reportedRatio())
+                .with("ratio_low", shown.low())
+                .with("ratio_high", shown.high())
+                .with("confidence", hasInterval() ? design.confidence() : Double.NaN)
+                .with("pairs", ratio.pairs())
+                .with("p", verdict == Verdict.SESSION_CONFOUNDED ? Double.NaN : shown.pValue())
+                .with("p_holm", holmP)
+                .with("threshold", metric.threshold())
+                .with("detectable", detectableEffect())
+                .with("verdict", verdict.name());
+    }
+
+    private boolean hasInterval() {
+        return !Double.isNaN(reportedRatio()) && !Double.isNaN(ratio.low());
+    }
+}

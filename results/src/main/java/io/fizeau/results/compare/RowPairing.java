@@ -1,0 +1,28 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.run.RowKey;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A row and its baseline: the input of the {@link ComparisonEngine}.
+ *
+ * @param scenario the scenario; its pairings are compared on a common basis.
+ * @param baseline the baseline row of each session that has it; may be empty.
+ * @param candidate the compared row of each session that has it; may be empty.
+ * @param note a warning about how the rows were matched; usually empty.
+ */
+record RowPairing(RowKey scenario, List<SessionRow> baseline, List<SessionRow> candidate, String note) {
+    /** Returns the key of the compared row, or that of the baseline if the row is absent. */
+    RowKey key() {
+        return (candidate.isEmpty() ? baseline : candidate).get(0).key();
+    }
+
+    RowKey baselineKey() {
+        return (baseline.isEmpty() ? candidate : baseline).get(0).key();
+    }
+
+    Stream<SessionRow> sessions() {
+        return Stream.concat(candidate.stream(), baseline.stream());
+    }
+}

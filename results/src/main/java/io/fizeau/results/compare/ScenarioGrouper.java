@@ -1,0 +1,275 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.document.Document;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.ComparisonPlan;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.Variant;
+import io.fizeau.results.suite.DefaultBaseline;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Suite;
+import io.fizeau.results.suite.SuiteColumn;
+import io.fizeau.results.suite.SuitePlan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Groups the rows of a run into scenarios, names them, and finds the baseline of each row. */
+final class ScenarioGrouper {
+    private static final String SIZE = "messageBytes";
+    private static final String RATE = "rate";
+    private static final String IMPAIR = "impair";
+
+    /** The baselines of runs whose manifest names none, in order of preference. */
+    private static final List<String> LEGACY_BASELINES = List.of("tcp-nio", "tcp-blocking");
+
+    /** The value of a qualifier that leaves the setting to the operating system. */
+    private static final String HOST_DEFAULT = "host";
+
+    private final Run run;
+    private final ComparisonPlan plan;
+    private final String selectedBaseline;
+    private final RowNames rowNames;
+
+    private ScenarioGrouper(final Run run, final String baseline) {
+        this.run = run;
+        plan = run.manifest().comparison();
+        selectedBaseline = baseline.isEmpty() ? plan.baseline().orElse("") : baseline;
+        rowNames = new RowNames(run.rows().stream().map(Row::key).toList());
+    }
+
+    /**
+     * Returns the scenarios in the order of the tables.
+     *
+     * @param baseline a variant, a value of a compared parameter or the name of a row; empty for the run's own baseline.
+     * @throws ResultsException if no row matches the baseline.
+     */
+    static List<Scenario> of(final Run run, final String baseline) {
+        final ScenarioGrouper scenarios = new ScenarioGrouper(run, baseline);
+        final Map<Suite, Map<RowKey, List<Row>>> bySuite = new LinkedHashMap<>();
+        for (final Row row : run.rows()) {
+            final Suite suite = scenarios.suite(row);
+            bySuite.computeIfAbsent(suite, key -> new LinkedHashMap<>())
+                    .computeIfAbsent(scenarios.key(suite, row), key -> new ArrayList<>())
+                    .add(row);
+        }
+        final List<Suite> order = run.suites();
+        final List<Scenario> all = bySuite.entrySet().stream()
+                .sorted(Comparator.comparingInt(
+                        suite -> order.contains(suite.getKey()) ? order.indexOf(suite.getKey()) : order.size()))
+                .flatMap(suite -> scenarios.ofSuite(suite.getKey(), suite.getValue()))
+                .toList();
+        final Set<String> known = new LinkedHashSet<>();
+        all.forEach(scenario -> scenario.members().stream()
+                .filter(member ->
+                        !scenarios.value(scenario.suite(), member.row()).isEmpty())
+                .forEach(member ->
+                        known.addAll(List.of(scenarios.value(scenario.suite(), member.row()), member.name()))));
+        if (!baseline.isEmpty() && !known.contains(baseline)) {
+            throw new ResultsException("--baseline " + baseline + " is not in this run; "
+                    + (known.isEmpty() ? "it compares nothing" : "known: " + String.join(", ", known)));
+        }
+        return all;
+    }
+
+    /** Returns the row's suite, or a descriptor that is derived from JMH's mode and unit. */
+    private Suite suite(final Row row) {
+        return row.suite().orElseGet(() -> {
+            final boolean isCompared = run.hasManifest()
+                    && !(row.key().variant().isEmpty() && row.key().transport().isEmpty());
+            final String name = isCompared ? row.key().simpleName() : "";
+            return Suite.builder(name, name, name, SuitePlan.STANDARD)
+                    .compares(isCompared ? Suite.TRANSPORT : "")
+                    .primary(RowMetrics.primaryMetrics(row).toArray(Metric[]::new))
+                    .table(
+                            "",
+                            SuiteColumn.of("JMH's median", Metrics.POOLED_MEDIAN),
+                            SuiteColumn.of(Metrics.JVM_ALLOCATION))
+                    .build();
+        });
+    }
+
+    private String parameter(final Suite suite) {
+        return plan.variants().isEmpty() ? suite.comparedParameter() : Variant.PARAMETER;
+    }
+
+    private String value(final Suite suite, final Row row) {
+        return row.key().param(parameter(suite));
+    }
+
+    /** Returns the benchmark and parameters that a row shares with the rows that it is compared with. */
+    private RowKey key(final Suite suite, final Row row) {
+        if (value(suite, row).isEmpty()) {
+            return new RowKey("", Map.of());
+        }
+        final Map<String, String> params = new TreeMap<>(row.key().params());
+        params.remove(parameter(suite));
+        qualifiers(suite).forEach(params::remove);
+        final String variantTransport =
+                plan.variant(row.key().variant()).map(Variant::transport).orElse("");
+        if (!variantTransport.isEmpty() && row.key().transport().startsWith(variantTransport)) {
+            params.put(Suite.TRANSPORT, row.key().transport().substring(variantTransport.length()));
+        }
+        params.values().removeIf(String::isEmpty);
+        return new RowKey(row.key().benchmark(), params);
+    }
+
+    /** Qualifiers matter only if the parameter that they qualify differs between the compared rows. */
+    private List<String> qualifiers(final Suite suite) {
+        final boolean transportsDiffer =
+                plan.variants().stream().map(Variant::transport).distinct().count() > 1;
+        return plan.variants().isEmpty()
+                        || (transportsDiffer && suite.comparedParameter().equals(Suite.TRANSPORT))
+                ? suite.qualifiers()
+                : List.of();
+    }
+
+    private Stream<Scenario> ofSuite(final Suite suite, final Map<RowKey, List<Row>> groups) {
+        final Set<String> titleParameters = new LinkedHashSet<>(List.of(SIZE, RATE, IMPAIR, Suite.TRANSPORT));
+        titleParameters.addAll(suite.scenarioParameters());
+        titleParameters.addAll(
+                RowNames.differing(groups.keySet().stream().map(RowKey::params).toList()));
+        Comparator<RowKey> order = Comparator.comparing(RowKey::benchmark);
+        for (final String name : titleParameters) {
+            order = order.thenComparing(key -> key.param(name), valueOrder(name));
+        }
+        return groups.keySet().stream().sorted(order).map(key -> {
+            final List<Row> rows = sorted(suite, groups.getOrDefault(key, List.of()));
+            final List<ScenarioMember> members = rows.stream()
+                    .map(row -> new ScenarioMember(
+                            row, name(suite, row), baseline(suite, row, rows).map(Row::key), isHarnessOnly(suite, row)))
+                    .toList();
+            final Map<String, String> labels = new LinkedHashMap<>();
+            titleParameters.stream()
+                    .filter(key.params()::containsKey)
+                    .forEach(name -> labels.put(name, describe(key, name)));
+            return new Scenario(suite, key, labels, key.benchmark().isEmpty() ? "" : parameter(suite), members);
+        });
+    }
+
+    private static String describe(final RowKey key, final String name) {
+        final String value = key.param(name);
+        return switch (name) {
+            case SIZE -> value + " B";
+            case RATE -> (key.number(RATE) >= 100 ? NumberFormats.count(key.number(RATE)) : value) + " msg/s";
+            case IMPAIR -> "link " + value;
+            case Suite.TRANSPORT -> value;
+            default -> name + '=' + value;
+        };
+    }
+
+    private List<Row> sorted(final Suite suite, final List<Row> rows) {
+        Comparator<Row> order = Comparator.comparing(row -> value(suite, row), valueOrder(parameter(suite)));
+        for (final String qualifier : qualifiers(suite)) {
+            order = order.thenComparing(row -> row.key().param(qualifier), valueOrder(qualifier));
+        }
+        return rows.stream().sorted(order).toList();
+    }
+
+    /** Orders the values of a parameter as they were planned, and otherwise by the numbers in them. */
+    private Comparator<String> valueOrder(final String parameter) {
+        final List<String> planned = switch (parameter) {
+            case Variant.PARAMETER ->
+                plan.variants().stream().map(Variant::name).toList();
+            case Suite.TRANSPORT ->
+                run.manifest().transports().stream()
+                        .map(ManifestTransport::spec)
+                        .toList();
+            default -> plan.order().getOrDefault(parameter, List.of());
+        };
+        return Comparator.comparingInt(
+                        (String value) -> planned.contains(value) ? planned.indexOf(value) : planned.size())
+                .thenComparingDouble(value -> new RowKey("", Map.of(parameter, value)).number(parameter))
+                .thenComparing(RowNames::compareNaturally);
+    }
+
+    private String name(final Suite suite, final Row row) {
+        final String value = value(suite, row);
+        if (value.isEmpty()) {
+            return rowNames.fullName(row.key());
+        }
+        final boolean isBare = parameter(suite).equals(Variant.PARAMETER) || !Character.isDigit(value.charAt(0));
+        return Document.joinNonEmpty(
+                " ",
+                isBare ? value : parameter(suite) + '=' + value,
+                qualifiers(suite).stream()
+                        .map(row.key()::param)
+                        .filter(qualifier -> !qualifier.isEmpty() && !qualifier.equals(HOST_DEFAULT))
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** Returns whether a row only measures the harness. Such a row is compared only if it is the selected baseline. */
+    private boolean isHarnessOnly(final Suite suite, final Row row) {
+        return parameter(suite).equals(Suite.TRANSPORT)
+                && !value(suite, row).equals(selectedBaseline)
+                && run.transport(row.key())
+                        .filter(transport -> !transport.isRanked())
+                        .isPresent();
+    }
+
+    /** Returns the row's baseline, or empty if it has none or is itself the baseline. */
+    private Optional<Row> baseline(final Suite suite, final Row row, final List<Row> scenario) {
+        // Without a manifest it is unknown which forks belong to one round.
+        if (!run.hasManifest() || value(suite, row).isEmpty() || isHarnessOnly(suite, row)) {
+            return Optional.empty();
+        }
+        final List<Row> rows =
+                scenario.stream().filter(other -> !isHarnessOnly(suite, other)).toList();
+        final List<Row> candidates = baselineRules(suite, row, rows.get(0))
+                .map(rule -> rows.stream().filter(rule).toList())
+                .filter(matches -> !matches.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        if (candidates.contains(row)) {
+            return plan.variants().isEmpty()
+                    ? Optional.of(candidates.get(0)).filter(first -> !first.equals(row))
+                    : Optional.empty();
+        }
+        return candidates.stream()
+                .filter(other -> qualifiers(suite).stream()
+                        .allMatch(
+                                name -> other.key().param(name).equals(row.key().param(name))))
+                .findFirst()
+                .or(() -> candidates.stream().findFirst());
+    }
+
+    /** Returns the rules that select baseline rows, in order of priority. */
+    private Stream<Predicate<Row>> baselineRules(final Suite suite, final Row row, final Row first) {
+        final List<Predicate<Row>> rules = new ArrayList<>();
+        rules.add(other -> value(suite, other).equals(selectedBaseline));
+        rules.add(other -> name(suite, other).equals(selectedBaseline));
+        if (!plan.variants().isEmpty()) {
+            // Another variant must not replace a baseline that lacks this scenario.
+            if (selectedBaseline.isEmpty()) {
+                rules.add(other ->
+                        value(suite, other).equals(plan.variants().get(0).name()));
+            }
+        } else if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
+            run.transport(row.key())
+                    .ifPresent(
+                            transport -> rules.add(other -> value(suite, other).equals(transport.baseSpec())));
+        } else {
+            for (final String legacy : plan.baseline().isEmpty() ? LEGACY_BASELINES : List.<String>of()) {
+                rules.add(other -> value(suite, other).equals(legacy));
+                rules.add(other -> value(suite, other).startsWith(legacy + '?'));
+            }
+            rules.add(other -> value(suite, other).equals(value(suite, first)));
+        }
+        return rules.stream();
+    }
+}

@@ -1,0 +1,19 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import java.util.Optional;
+
+/**
+ * A row of a scenario.
+ *
+ * @param name distinguishes the row within the scenario.
+ * @param baseline empty if the row is a baseline or is not compared.
+ * @param isHarnessOnly whether the row measures only the harness.
+ */
+public record ScenarioMember(Row row, String name, Optional<RowKey> baseline, boolean isHarnessOnly) {
+    /** Returns the key of the row. */
+    public RowKey key() {
+        return row.key();
+    }
+}

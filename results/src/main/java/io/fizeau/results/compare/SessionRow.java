@@ -1,0 +1,19 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.run.InterleavedPair;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.validity.Validity;
+
+/**
+ * A row as one session measured it.
+ *
+ * @param key the row's key, with the JMH conditions that distinguish it in any session.
+ */
+record SessionRow(RowKey key, Run run, Row row, Validity validity) {
+    /** Returns the id that both folders of an old interleaved run share; empty for any other run. */
+    String interleavedId() {
+        return run.manifest().interleaved().map(InterleavedPair::id).orElse("");
+    }
+}

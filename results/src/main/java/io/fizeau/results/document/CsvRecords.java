@@ -1,0 +1,15 @@
+package io.fizeau.results.document;
+
+import java.util.List;
+
+/**
+ * Records for CSV.
+ *
+ * @param header the names of all fields; a record may lack some of them.
+ */
+public record CsvRecords(List<String> header, List<Fields> records) {
+    /** Creates records with a comma-separated header line. */
+    public CsvRecords(final String header, final List<Fields> records) {
+        this(List.of(header.split(",", -1)), records);
+    }
+}

@@ -1,0 +1,28 @@
+package io.fizeau.results.document;
+
+/**
+ * A column of a {@link Grid}.
+ *
+ * @param isJoined whether it belongs to the previous column and is separated from it by one space instead of two.
+ */
+public record GridColumn(String heading, boolean isLeftAligned, boolean isJoined) {
+    /** Escapes the heading. */
+    public GridColumn {
+        heading = ControlCharacters.escape(heading);
+    }
+
+    /** Returns a left-aligned column. */
+    public static GridColumn left(final String heading) {
+        return new GridColumn(heading, true, false);
+    }
+
+    /** Returns a right-aligned column. */
+    public static GridColumn right(final String heading) {
+        return new GridColumn(heading, false, false);
+    }
+
+    /** Returns a left-aligned column that is joined to the previous one. */
+    public static GridColumn leftJoined(final String heading) {
+        return new GridColumn(heading, true, true);
+    }
+}

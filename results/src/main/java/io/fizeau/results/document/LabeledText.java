@@ -1,0 +1,35 @@
+package io.fizeau.results.document;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A line of text with a short label, such as {@code machine}. Consecutive lines with the same label show it only
+ * once.
+ */
+public record LabeledText(String name, String text) {
+    /** Returns a labeled line for each non-empty text. */
+    public static Stream<LabeledText> of(final String name, final List<String> texts) {
+        return texts.stream().filter(text -> !text.isEmpty()).map(text -> new LabeledText(name, text));
+    }
+
+    /**
+     * Groups subjects by reason and returns one line per reason, such as {@code udp, uds: unavailable}.
+     *
+     * @param reasons pairs of subject and reason.
+     */
+    public static List<LabeledText> byReason(final String name, final Stream<Map.Entry<String, String>> reasons) {
+        return reasons
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getValue,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Map.Entry::getKey, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(group -> new LabeledText(name, group.getValue() + ": " + group.getKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,159 @@
+package io.fizeau.results.document;
+
+import io.fizeau.results.stats.Summary;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Formats numbers for display: three significant digits, a unit scaled to the magnitude, and a dash for a missing
+ * value.
+ */
+public final class NumberFormats {
+    private static final double MIN_RATIO = 0.001;
+    private static final int MAX_DISPLAYED_VALUE = 999;
+    /** In ascending order, by factors of 1000. */
+    private static final List<String> TIME_UNITS = List.of("ns", "us", "ms", "s");
+    /** The placeholder for a missing value. */
+    public static final String NONE = "-";
+
+    private NumberFormats() {}
+
+    /** Formats a duration with its unit: {@code 118 ns}, {@code 8.31 us}, {@code 1.25 ms}. */
+    public static String duration(final double ns) {
+        if (!Double.isFinite(ns)) {
+            return NONE;
+        }
+        final int unitIndex = unitIndex(ns);
+        return significant(ns / Math.pow(1e3, unitIndex)) + ' ' + TIME_UNITS.get(unitIndex);
+    }
+
+    /** Formats the median duration with its unit, prefixed with {@code ~} if it is uncertain. */
+    public static String duration(final Summary ns) {
+        return uncertaintyPrefix(ns) + duration(ns.median());
+    }
+
+    /** Returns {@code ~} if the median is uncertain, otherwise an empty string. */
+    public static String uncertaintyPrefix(final Summary value) {
+        return value.isMedianUncertain() ? "~" : "";
+    }
+
+    /**
+     * Formats the min and max in the unit that {@link #duration} uses for the median. Returns an empty string for fewer
+     * than two values.
+     */
+    public static String durationRange(final Summary ns) {
+        if (ns.count() < 2) {
+            return "";
+        }
+        final double unitNs = Math.pow(1e3, unitIndex(ns.median()));
+        // A preempted fork can be 1000 times slower. Its max gets its own unit, because 7.37-31700 is hard to read.
+        return significant(ns.min() / unitNs)
+                + '-'
+                + (ns.max() / unitNs < 10_000
+                        ? significant(ns.max() / unitNs)
+                        : duration(ns.max()).replace(" ", ""));
+    }
+
+    /** Formats a count or rate with an SI suffix: {@code 950}, {@code 203k}, {@code 88.1M}. */
+    public static String count(final double count) {
+        if (!Double.isFinite(count)) {
+            return NONE;
+        }
+        final double rounded = rounded(count).doubleValue();
+        if (rounded >= 1e9) {
+            return significant(count / 1e9) + 'G';
+        }
+        if (rounded >= 1e6) {
+            return significant(count / 1e6) + 'M';
+        }
+        return rounded >= 1e4 ? significant(count / 1e3) + 'k' : significant(count);
+    }
+
+    /** Returns the count followed by the singular or plural noun: {@code 1 round}, {@code 3 rounds}. */
+    public static String pluralize(final long count, final String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Formats the min and max like {@link #count}. Returns an empty string for fewer than two values. */
+    public static String countRange(final Summary counts) {
+        return counts.count() < 2 ? "" : count(counts.min()) + '-' + count(counts.max());
+    }
+
+    /**
+     * Formats bytes allocated per operation. Values below 10 have two decimals, to distinguish a leak from background
+     * allocation.
+     */
+    public static String bytesPerOp(final double bytes) {
+        if (!Double.isFinite(bytes)) {
+            return NONE;
+        }
+        if (bytes < 10) {
+            final String text = String.format(Locale.ROOT, "%.2f", bytes);
+            return text.equals("0.00") || text.equals("-0.00") ? "0" : text;
+        }
+        return Long.toString(Math.round(bytes));
+    }
+
+    /** Formats a value with three significant digits and no exponent: {@code 0.0181}, {@code 8.30}, {@code 2820}. */
+    public static String significant(final double value) {
+        if (!Double.isFinite(value)) {
+            return NONE;
+        }
+        if (value == 0) {
+            return "0";
+        }
+        final BigDecimal rounded = rounded(value);
+        // Pad to three digits (8.3 becomes 8.30), but add no decimals to larger values (2820).
+        final int integerDigits = rounded.precision() - rounded.scale();
+        return rounded.setScale(Math.max(0, 3 - integerDigits), RoundingMode.HALF_UP)
+                .toPlainString();
+    }
+
+    /** Formats a value with as many decimals as {@link #significant} gives the reference value. */
+    public static String withPrecisionOf(final double value, final double reference) {
+        if (!Double.isFinite(value) || !(reference > 0)) {
+            return NONE;
+        }
+        final String text = significant(reference);
+        final int point = text.indexOf('.');
+        return BigDecimal.valueOf(value)
+                .setScale(point < 0 ? 0 : text.length() - point - 1, RoundingMode.HALF_UP)
+                .toPlainString();
+    }
+
+    /**
+     * Formats the confidence interval of a ratio with the precision of the ratio, such as {@code 0.712-1.119}. Extreme
+     * limits are clamped to {@code <0.001} and {@code >999}.
+     */
+    public static String interval(final double low, final double high, final double ratio) {
+        final String lower = low > 0 && low < MIN_RATIO ? "<" + MIN_RATIO : withPrecisionOf(low, ratio);
+        return lower + '-' + (high > MAX_DISPLAYED_VALUE ? ">" + MAX_DISPLAYED_VALUE : withPrecisionOf(high, ratio));
+    }
+
+    /** Formats a fraction as a percentage, such as {@code 2.4 %} or {@code 12 %}, clamped to {@code >999 %}. */
+    public static String percent(final double fraction) {
+        if (!Double.isFinite(fraction)) {
+            return NONE;
+        }
+        final double percent = fraction * 100;
+        if (percent > MAX_DISPLAYED_VALUE) {
+            return ">" + MAX_DISPLAYED_VALUE + " %";
+        }
+        return String.format(Locale.ROOT, percent < 9.95 ? "%.1f %%" : "%.0f %%", percent);
+    }
+
+    private static BigDecimal rounded(final double value) {
+        return BigDecimal.valueOf(value).round(new MathContext(3, RoundingMode.HALF_UP));
+    }
+
+    /**
+     * Returns the index into {@link #TIME_UNITS}. Uses the rounded value, so that 999.6 ns is not printed as 1000 ns.
+     */
+    private static int unitIndex(final double ns) {
+        final double rounded = ns == 0 ? 0 : rounded(Math.abs(ns)).doubleValue();
+        return rounded < 1e3 ? 0 : rounded < 1e6 ? 1 : rounded < 1e9 ? 2 : 3;
+    }
+}

@@ -1,0 +1,33 @@
+package io.fizeau.results.history;
+
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.validity.Validity;
+import java.util.List;
+
+/**
+ * One run in the history of a row.
+ *
+ * @param run the name of its run folder or file.
+ * @param startedAt ISO 8601, UTC; empty if unknown.
+ * @param label the user-defined run label.
+ * @param commit the commit of the build; empty if unknown.
+ * @param value aggregated over the forks as the metric declares.
+ * @param validity the validity of the row; invalid points are excluded from change-point detection.
+ * @param machineChanges host changes since the previous point, such as {@code kernel: 6.1.0 to 6.2.0}.
+ */
+public record HistoryPoint(
+        String run,
+        String startedAt,
+        String label,
+        String commit,
+        MetricValue value,
+        Validity validity,
+        List<String> machineChanges) {
+    /**
+     * Returns whether change-point detection uses this point: it is valid and its value is present and not
+     * uncertain.
+     */
+    public boolean isUsable() {
+        return validity.isValid() && value.isPresent() && !value.isUncertain();
+    }
+}

@@ -1,0 +1,52 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.document.Fields;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
+
+/**
+ * A declared metric together with the function that reads its value from a fork.
+ *
+ * @param forkMetric returns NaN if the fork has no value.
+ */
+public record RowMetric(Metric metric, ForkMetric forkMetric) {
+    /** Returns the id of the metric. */
+    public String name() {
+        return metric.id();
+    }
+
+    /** Returns the unit of the metric. */
+    public String unit() {
+        return metric.unit();
+    }
+
+    /** Returns the direction in which the metric is better. */
+    public MetricDirection direction() {
+        return metric.better();
+    }
+
+    /** Returns the value of one fork in {@link #unit()}, or NaN if it has none or failed. */
+    public double of(final ForkResult fork) {
+        return forkMetric.applyAsDouble(fork);
+    }
+
+    /** Returns the value to use in a ratio. Allocation below one byte per message is background noise and counts as 1. */
+    public double clampForRatio(final double value) {
+        return unit().equals("B/op") && value < 1 ? 1 : value;
+    }
+
+    /** Returns whether this metric includes host stalls. */
+    public Basis basis() {
+        return Basis.of(name());
+    }
+
+    /** Returns the id, basis, unit and direction as fields of CSV or JSON. */
+    public Fields fields() {
+        return new Fields()
+                .with("metric", name())
+                .with("basis", basis().label())
+                .with("unit", unit())
+                .with("better", direction().label());
+    }
+}

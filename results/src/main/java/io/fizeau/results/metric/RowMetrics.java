@@ -1,0 +1,138 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.run.JmhResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds the metrics of a row and the functions that read them. A metric is declared by the row's suite or by
+ * {@link Metrics}. JMH's primary result is interpreted by its mode and unit, and any other secondary result is descriptive.
+ * Stateless.
+ */
+public final class RowMetrics {
+    /** The id of {@link Metrics#CORRECTED_P99}. */
+    public static final String CORRECTED_P99 = "p99.corrected";
+
+    private static final Set<String> CORRECTED_P99_BOUNDS =
+            Set.of(StallMetrics.CORRECTED + ":p99", StallMetrics.CORRECTED_LOW + ":p99");
+
+    private RowMetrics() {}
+
+    /** Returns the metrics that at least one fork has a value for, starting with the primary metrics. */
+    public static List<RowMetric> of(final Row row) {
+        final Map<String, Metric> metrics = new LinkedHashMap<>();
+        Stream.of(primaryMetrics(row).stream(), ofJmhMode(row).stream(), Stream.of(Metrics.CORRECTED_P99))
+                .flatMap(stream -> stream)
+                .forEach(metric -> metrics.putIfAbsent(metric.id(), metric));
+        final Set<String> labels = new TreeSet<>(CORRECTED_P99_BOUNDS);
+        results(row).forEach(result -> labels.addAll(result.secondary().keySet()));
+        labels.forEach(label -> declaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
+        return withValues(row, metrics.values().stream()).toList();
+    }
+
+    /** Returns the metric with the given id, or empty if no fork of the row has a value for it. */
+    public static Optional<RowMetric> find(final Row row, final String id) {
+        return withValues(row, declaration(row, id).stream()).findFirst();
+    }
+
+    /** Returns the primary metrics that the row has values for, in the order of their declaration. */
+    public static List<RowMetric> primary(final Row row) {
+        return withValues(row, primaryMetrics(row).stream()).toList();
+    }
+
+    /** Returns the first of {@link #primary}, or empty if every fork failed. */
+    public static Optional<RowMetric> headline(final Row row) {
+        return withValues(row, primaryMetrics(row).stream()).findFirst();
+    }
+
+    /** Returns the primary metrics of the row's suite. Without a suite, they follow from JMH's mode and unit. */
+    public static List<Metric> primaryMetrics(final Row row) {
+        if (row.suite().isPresent()) {
+            return row.suite().get().primaryMetrics();
+        }
+        return row.mode().equals("sample") ? List.of(Metrics.P50, Metrics.P99, Metrics.SAMPLE_MEAN) : ofJmhMode(row);
+    }
+
+    /** Returns the reader of a metric for a row. It yields NaN for a fork without a value. */
+    public static RowMetric read(final Row row, final Metric metric) {
+        return new RowMetric(metric, MetricReaders.of(row, metric));
+    }
+
+    /**
+     * Like {@link #read}, but without the latencies of an open-loop fork that did not reach its rate: they only grow with
+     * the duration of the fork. On an emulated link, a backlog is part of the result and is kept.
+     */
+    public static RowMetric reported(final Row row, final Metric metric) {
+        final RowMetric rowMetric = read(row, metric);
+        final boolean isLatency = Metrics.PERCENTILES.contains(metric.id()) || metric.equals(Metrics.SCHEDULE_LAG);
+        return isLatency
+                        && OpenLoopMetrics.isOpenLoop(row)
+                        && !row.key().params().containsKey("impair")
+                ? new RowMetric(metric, rowMetric.forkMetric().where(OpenLoopMetrics::isRateReached))
+                : rowMetric;
+    }
+
+    private static Stream<RowMetric> withValues(final Row row, final Stream<Metric> metrics) {
+        return metrics.map(metric -> read(row, metric))
+                .filter(rowMetric ->
+                        row.successfulForks().stream().anyMatch(fork -> !Double.isNaN(rowMetric.of(fork))));
+    }
+
+    /** Returns the metrics that are derived from JMH's primary result. */
+    private static List<Metric> ofJmhMode(final Row row) {
+        final Stream<Metric> percentiles = Metrics.PERCENTILES.stream().map(Metrics::percentile);
+        if (OpenLoopMetrics.isOpenLoop(row)) {
+            return Stream.concat(percentiles, Stream.of(Metrics.SEND_RATE)).toList();
+        }
+        if (row.mode().equals("sample")) {
+            return Stream.concat(percentiles, Stream.of(Metrics.SAMPLE_MEAN)).toList();
+        }
+        if (!Double.isNaN(ForkMetrics.nsPerOp(row.unit()))) {
+            return List.of(Metrics.TIME);
+        }
+        if (!Double.isNaN(ForkMetrics.opsPerSecond(row.unit()))) {
+            // A suite that measures something else uses JMH's throughput mode only to drive its load.
+            return List.of(row.suite().isEmpty() ? Metrics.THROUGHPUT : Metrics.SEND_RATE);
+        }
+        return List.of(
+                row.mode().equals("thrpt")
+                        ? Metric.higherIsBetter(MetricReaders.SCORE, MetricReaders.SCORE, row.unit())
+                        : Metric.lowerIsBetter(MetricReaders.SCORE, MetricReaders.SCORE, row.unit()));
+    }
+
+    private static Optional<Metric> declaration(final Row row, final String id) {
+        // JMH repeats the percentiles of its samples as secondary results named p0.50 and so on.
+        if (id.matches("p\\d\\.\\d+") || StallMetrics.isObsolete(id)) {
+            return Optional.empty();
+        }
+        // The JVM's allocation of a fork with a load generator is mostly that of its histograms.
+        final boolean isHarnessAllocation = id.equals(Metrics.JVM_ALLOCATION.id())
+                && row.successfulForks().stream().anyMatch(ForkMetrics::hasLoadGenerator);
+        return Stream.of(
+                        row.suite().stream().flatMap(suite -> suite.metrics().stream()),
+                        ofJmhMode(row).stream(),
+                        Stream.of(Metrics.CORRECTED_P99),
+                        Metrics.PERCENTILES.stream().map(Metrics::percentile),
+                        Metrics.common(id).filter(metric -> !isHarnessAllocation).stream(),
+                        CORRECTED_P99_BOUNDS.stream().map(bound -> Metric.descriptive(bound, "ns")))
+                .flatMap(stream -> stream)
+                .filter(metric -> metric.id().equals(id))
+                .findFirst()
+                .or(() -> results(row)
+                        .flatMap(result -> result.secondary(id).stream())
+                        .findFirst()
+                        .map(secondary -> Metric.descriptive(id, secondary.unit())));
+    }
+
+    private static Stream<JmhResult> results(final Row row) {
+        return row.successfulForks().stream().flatMap(fork -> fork.result().stream());
+    }
+}

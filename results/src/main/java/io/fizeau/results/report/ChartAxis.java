@@ -1,0 +1,8 @@
+package io.fizeau.results.report;
+
+/**
+ * An axis of a {@link Chart}.
+ *
+ * @param label the axis title, without the unit.
+ */
+public record ChartAxis(String label, AxisUnit unit, AxisScale scale) {}

@@ -1,0 +1,9 @@
+package io.fizeau.results.report;
+
+/** The source of a series, which determines its line style. */
+public enum SeriesKind {
+    /** Measured values, with a band over the forks. */
+    MEASURED,
+    /** The prediction of an analytical model. */
+    MODEL
+}

@@ -1,0 +1,10 @@
+package io.fizeau.results.run;
+
+/** Thrown if a histogram log is unusable. The message does not include the file name. */
+public final class CorruptLogException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    CorruptLogException(final String message) {
+        super(message);
+    }
+}

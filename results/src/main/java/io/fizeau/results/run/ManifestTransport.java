@@ -1,0 +1,32 @@
+package io.fizeau.results.run;
+
+import java.util.List;
+
+/**
+ * The manifest entry of one transport.
+ *
+ * @param spec the requested spec, which is also the value of the parameter {@code transport}.
+ * @param name the transport name without options or layers.
+ * @param guarantees the guarantees with these settings.
+ * @param waitStrategy {@code spinning}, {@code blocking}, or {@code library threads}, which sleep while the caller polls.
+ *     Only transports with the same wait strategy are compared.
+ * @param isRanked false for the harness baseline, {@code inproc}.
+ * @param datagrams whether it sends datagrams, which a host may drop.
+ * @param available false if it cannot run on this host.
+ * @param reason why it is unavailable, otherwise empty.
+ * @param tck the TCK result.
+ * @param maxMessageBytes the max message size; 0 if unknown.
+ * @param baseSpec the spec without layers and built-in security; empty if it has neither.
+ */
+public record ManifestTransport(
+        String spec,
+        String name,
+        List<String> guarantees,
+        String waitStrategy,
+        boolean isRanked,
+        boolean datagrams,
+        boolean available,
+        String reason,
+        TckOutcome tck,
+        int maxMessageBytes,
+        String baseSpec) {}

@@ -1,0 +1,11 @@
+package io.fizeau.results.store;
+
+import java.nio.file.Path;
+
+/**
+ * A run that has not been read yet.
+ *
+ * @param name the name of its run folder.
+ * @param stamp the fingerprint from {@link Ingestion#stamp}.
+ */
+record IngestSource(String name, Path location, String stamp) {}

@@ -1,0 +1,14 @@
+package io.fizeau.results.store;
+
+import org.jspecify.annotations.Nullable;
+
+/** The destination of table records. */
+@FunctionalInterface
+interface RecordSink {
+    /**
+     * Adds a record.
+     *
+     * @param values one per column, of the type given by {@link StoreTable#definition}; null if absent.
+     */
+    void add(StoreTable table, @Nullable Object... values);
+}

@@ -1,0 +1,23 @@
+package io.fizeau.results.store;
+
+import io.fizeau.results.run.Run;
+import java.util.List;
+import java.util.Optional;
+
+/** The destination of ingested runs. */
+interface RunTarget {
+
+    /** Returns whether the target already contains the current state of the run. */
+    boolean isUpToDate(IngestSource source);
+
+    /** Returns the name of another run in the target with the same content hash, if any. */
+    Optional<String> findDuplicate(IngestSource source, String hash);
+
+    /**
+     * Adds a run, replacing any run of the same name.
+     *
+     * @param hash the content hash.
+     * @return one line per part of the run that could not be read.
+     */
+    List<String> accept(IngestSource source, String hash, Run run);
+}

@@ -1,0 +1,9 @@
+package io.fizeau.results.suite;
+
+/** The baseline of a row if the user selects none. */
+public enum DefaultBaseline {
+    /** The first value of the compared parameter. */
+    FIRST,
+    /** The same transport without its layers and without security. */
+    WITHOUT_LAYERS
+}

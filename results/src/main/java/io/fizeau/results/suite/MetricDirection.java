@@ -1,0 +1,20 @@
+package io.fizeau.results.suite;
+
+/** The direction in which a metric is better. */
+public enum MetricDirection {
+    /** Lower is better, as for latency or CPU time. */
+    LOWER,
+    /** Higher is better, as for throughput. */
+    HIGHER,
+    /** The metric is descriptive and never gets a verdict. */
+    NEITHER;
+
+    /** Returns the value in CSV, JSON and the store: {@code lower}, {@code higher} or {@code neither}. */
+    public String label() {
+        return switch (this) {
+            case LOWER -> "lower";
+            case HIGHER -> "higher";
+            case NEITHER -> "neither";
+        };
+    }
+}

@@ -1,0 +1,36 @@
+package io.fizeau.results.suite;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A column of a suite's table. Its metrics also appear in CSV and JSON. A column without any value is omitted.
+ *
+ * @param metrics at least one; a cell separates their values with slashes.
+ */
+public record SuiteColumn(String heading, List<Metric> metrics) {
+    /** The CPU time per message of client and server. */
+    public static final SuiteColumn CPU = of("CPU/msg", Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
+
+    /** The allocation per message of client and server. */
+    public static final SuiteColumn ALLOCATION = of("alloc/msg", Metrics.CLIENT_ALLOCATION, Metrics.SERVER_ALLOCATION);
+
+    /** Copies the list and rejects an empty one. */
+    public SuiteColumn {
+        Objects.requireNonNull(heading, "heading");
+        if (metrics.isEmpty()) {
+            throw new IllegalArgumentException("column '" + heading + "' has no metric");
+        }
+        metrics = List.copyOf(metrics);
+    }
+
+    /** Creates a column. */
+    public static SuiteColumn of(final String heading, final Metric... metrics) {
+        return new SuiteColumn(heading, List.of(metrics));
+    }
+
+    /** Creates a column that is headed by the label of its metric. */
+    public static SuiteColumn of(final Metric metric) {
+        return of(metric.label(), metric);
+    }
+}

@@ -1,0 +1,68 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.document.Document;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.SweepBracket;
+import io.fizeau.results.validity.Validity;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The probes of one transport in one variant and scenario.
+ *
+ * @param key the parameters without the rate. Its benchmark is empty.
+ * @param scenario the message size, the impairment and the other parameters that differ between curves.
+ * @param brackets the result of the search in each part of the run; at least one.
+ * @param points in ascending order of rate, with the forks of all parts.
+ * @param setup the findings about the transport and the JVMs, which apply to all rates.
+ */
+public record SweepCurve(
+        RowKey key,
+        String scenario,
+        String waitStrategy,
+        List<SweepBracket> brackets,
+        List<SweepPoint> points,
+        Validity setup) {
+    /** Returns the transport, after the variant if there is one. */
+    public String name() {
+        return Document.joinNonEmpty(": ", key.variant(), key.transport());
+    }
+
+    /** Returns whether a row is one of the probes. */
+    public boolean contains(final Row row) {
+        return SweepTable.withoutRate(row).equals(key.params());
+    }
+
+    /** Returns the result of the part that sustained the lowest rate. Unfinished parts count only if all are. */
+    public SweepBracket bracket() {
+        return brackets.stream()
+                .min(Comparator.comparing(SweepBracket::isUnfinished)
+                        .thenComparingDouble(SweepBracket::sustainedPerSecond))
+                .orElseThrow();
+    }
+
+    /** Returns whether one part sustained a rate at or above one that failed in another part. */
+    public boolean partsDisagree() {
+        return brackets.stream()
+                .anyMatch(one ->
+                        brackets.stream().anyMatch(other -> one.sustainedPerSecond() >= other.failedPerSecond()));
+    }
+
+    /** Returns the highest sustained rate, or the next lower valid one if its probes are invalid; 0 if there is none. */
+    public double maxSustainedPerSecond() {
+        final double sustainedPerSecond = bracket().sustainedPerSecond();
+        if (points.stream()
+                .noneMatch(point -> point.ratePerSecond() == sustainedPerSecond
+                        && !point.validity().isValid())) {
+            return sustainedPerSecond;
+        }
+        return points.stream()
+                .filter(point -> point.ratePerSecond() < sustainedPerSecond)
+                .filter(point ->
+                        point.outcome() == RateOutcome.PASS && point.validity().isValid())
+                .mapToDouble(SweepPoint::ratePerSecond)
+                .max()
+                .orElse(0);
+    }
+}

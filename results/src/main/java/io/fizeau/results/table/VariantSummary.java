@@ -1,0 +1,106 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.document.Document;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Variant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes what differs between the variants of a run, and between the JVMs of client and server. Stateless. */
+final class VariantSummary {
+    private static final String JAVA_VERSION = "javaVersion";
+    private static final String COLLECTOR = "collector";
+    private static final int HASH_LENGTH = 10;
+
+    private static final List<Function<Variant, String>> PROPERTIES = List.of(
+            Variant::transport,
+            VariantSummary::build,
+            variant -> variant.plugins().isEmpty() ? "no plug-in" : "plug-in " + String.join(" ", variant.plugins()),
+            variant -> reported(variant, "JDK", JAVA_VERSION),
+            variant -> reported(variant, "VM", "vmName"),
+            variant -> reported(
+                    "",
+                    JvmDescription.of(variant.jvm()).collector(),
+                    JvmDescription.of(variant.server()).collector()),
+            variant -> variant.java().isEmpty() ? "default JDK" : "java " + variant.java(),
+            variant -> variant.jvmArgs().isEmpty() ? "default JVM options" : String.join(" ", variant.jvmArgs()));
+
+    private VariantSummary() {}
+
+    /** Returns one line per variant with the properties that differ between the variants; none for an A/A run. */
+    static List<String> differences(final Manifest manifest) {
+        final List<Variant> variants = manifest.comparison().variants();
+        final List<Function<Variant, String>> differing = PROPERTIES.stream()
+                .filter(property -> variants.stream().map(property).distinct().count() > 1)
+                .toList();
+        return differing.isEmpty()
+                ? List.of()
+                : variants.stream()
+                        .map(variant -> variant.name() + ": "
+                                + Document.joinNonEmpty(
+                                        ", ",
+                                        differing.stream()
+                                                .map(property -> property.apply(variant))
+                                                .toArray(String[]::new)))
+                        .toList();
+    }
+
+    /** Returns a warning for each variant, or for the run, whose client and server reported different JVMs. */
+    static List<String> warnings(final Manifest manifest) {
+        final List<String> warnings = new ArrayList<>();
+        if (manifest.comparison().variants().isEmpty()) {
+            addWarning(warnings, "", manifest.jvm(), manifest.server());
+        }
+        manifest.comparison()
+                .variants()
+                .forEach(variant -> addWarning(warnings, " in " + variant.name(), variant.jvm(), variant.server()));
+        return warnings;
+    }
+
+    private static void addWarning(
+            final List<String> warnings,
+            final String where,
+            final Map<String, String> client,
+            final Map<String, String> server) {
+        final String differences = Stream.of(JAVA_VERSION, "vmName", COLLECTOR)
+                .filter(name -> differ(RunHeader.valueOrEmpty(client, name), RunHeader.valueOrEmpty(server, name)))
+                .map(name -> displayed(client, name) + " and " + displayed(server, name))
+                .collect(Collectors.joining("; "));
+        if (!differences.isEmpty()) {
+            warnings.add("Client and server use different JVMs" + where + ": " + differences + '.');
+        }
+    }
+
+    private static String displayed(final Map<String, String> jvm, final String name) {
+        return name.equals(COLLECTOR) ? JvmDescription.of(jvm).collector() : RunHeader.valueOrEmpty(jvm, name);
+    }
+
+    private static boolean differ(final String client, final String server) {
+        return !client.isEmpty() && !server.isEmpty() && !client.equals(server);
+    }
+
+    private static String reported(final Variant variant, final String label, final String name) {
+        return reported(
+                label + ' ',
+                RunHeader.valueOrEmpty(variant.jvm(), name),
+                RunHeader.valueOrEmpty(variant.server(), name));
+    }
+
+    private static String reported(final String prefix, final String client, final String server) {
+        if (differ(client, server)) {
+            return prefix + client + " (client) and " + server + " (server)";
+        }
+        return client.isEmpty() ? "" : prefix + client;
+    }
+
+    private static String build(final Variant variant) {
+        final String commit = RunHeader.valueOrEmpty(variant.build(), "gitCommit");
+        return (variant.against().isEmpty() ? "this build" : "build " + variant.against())
+                + (commit.isEmpty() ? "" : " (" + commit.substring(0, Math.min(HASH_LENGTH, commit.length())) + ')');
+    }
+}

@@ -1,0 +1,130 @@
+package io.fizeau.results.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.SuiteRunBuilder;
+import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Suites;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AbridgedOutputTest {
+    @TempDir
+    private Path temp;
+
+    @Test
+    void shouldSummariseEachScenarioInOneSentence() {
+        assertThat(abridgedText(rounds(6)))
+                .contains("Round trip, 32 B: p50 compared with tcp-nio (8.02 us): udp is worse (12.0 us, 50 % higher);"
+                        + " shm is better (201 ns, 39.9 times lower); uds is equivalent (8.03 us).");
+    }
+
+    @Test
+    void shouldReportRoundsNeededForVerdict() {
+        assertThat(abridgedText(rounds(2)))
+                .contains(
+                        "no verdict for shm (201 ns), udp (12.0 us), uds (8.01 us), because a verdict needs 4 rounds.");
+    }
+
+    @Test
+    void shouldReportInvalidBaseline() {
+        assertThat(abridgedText(rounds(6).tck(0, "FAILED", "shouldKeepOrder")))
+                .contains("compared with tcp-nio (invalid)", "because the baseline is invalid.")
+                .contains("tcp-nio: conformance tests failed: shouldKeepOrder");
+    }
+
+    @Test
+    void shouldNotSummariseRoundTripsThatWereNotMeasured() {
+        final RunFolderBuilder run = new RunFolderBuilder(temp)
+                .transport("tcp-nio", "spinning")
+                .transport("uds", "spinning")
+                .oneWay(0, "tcp-nio", "batched", 1e6)
+                .oneWay(0, "uds", "batched", 2e6);
+
+        assertThat(abridgedText(run))
+                .contains("2.00M")
+                .doesNotContainIgnoringCase("round trip")
+                .doesNotContain("p50");
+    }
+
+    @Test
+    void shouldPrintBatchSizesAndWarnOnlyIfTheyDiffer() {
+        final RunFolderBuilder run = rounds(1);
+        run.oneWay(0, "tcp-nio", "batched", 1e6).note("clientBatchBytes", "8192");
+        run.oneWay(0, "uds", "batched", 2e6).note("clientBatchBytes", "8192");
+        run.oneWay(0, "shm", "batched", 3e6);
+        assertThat(abridgedText(run)).doesNotContain("different batch sizes");
+
+        run.oneWay(0, "udp", "batched", 1e6).note("clientBatchBytes", "1408");
+        assertThat(abridgedText(run)).contains("different batch sizes: tcp-nio 8192 B, udp 1408 B, uds 8192 B.");
+    }
+
+    @Test
+    void shouldShowDriverModeOfClientAndServer() {
+        assertThat(abridgedText(rounds(1)
+                        .note("clientDriver", "invoker")
+                        .note("serverDriver", "dedicated")
+                        .note("serverDriverUnpinned", "1")))
+                .contains("uds: client invoker, server dedicated (threads not pinned)");
+    }
+
+    @Test
+    void shouldNameWhatDiffersBetweenVariantsAndTheLink() {
+        final SuiteRunBuilder run = new SuiteRunBuilder(temp);
+        for (final String collector : List.of("G1", "Z")) {
+            final ObjectNode variant =
+                    run.variant(collector.toLowerCase(Locale.ROOT)).put("transport", "tcp-nio");
+            variant.putArray("jvmArgs").add("-XX:+Use" + collector + "GC");
+            variant.putObject("jvm").put("javaVersion", "17").put("collector", collector);
+            variant.putObject("server").put("javaVersion", "17").put("collector", "G1");
+            run.row(
+                    Suites.ROUND_TRIP,
+                    Map.of("variant", collector.toLowerCase(Locale.ROOT), "impair", "delay=20ms"),
+                    1);
+        }
+
+        assertThat(abridgedText(run.folder()))
+                .contains("Round trip, 32 B, link delay=20ms: p50 compared with g1")
+                .contains("g1: G1, -XX:+UseG1GC z: ZGC (client) and G1 (server), -XX:+UseZGC\n")
+                .contains("Client and server use different JVMs in z: ZGC and G1.")
+                .containsPattern("z .* 700 ns/800 ns ");
+    }
+
+    @Test
+    void shouldNameTheLinkOfAnOlderRunFromItsManifest() {
+        final RunFolderBuilder run = rounds(1);
+        run.manifest().put("impairment", "delay=20ms over tun");
+
+        assertThat(abridgedText(run)).contains("Round trip, 32 B, link delay=20ms: ");
+    }
+
+    private RunFolderBuilder rounds(final int rounds) {
+        final RunFolderBuilder run = new RunFolderBuilder(temp)
+                .transport("tcp-nio", "spinning", "reliable")
+                .transport("shm", "spinning", "reliable")
+                .transport("udp", "spinning")
+                .transport("uds", "spinning", "reliable");
+        for (int round = 0; round < rounds; round++) {
+            final double tcpNs = 8_000 + 10 * round;
+            run.closed(round, "tcp-nio", tcpNs)
+                    .closed(round, "shm", tcpNs / 40 + round % 2)
+                    .closed(round, "udp", tcpNs * 1.5 + round % 3)
+                    .closed(round, "uds", tcpNs + round % 2);
+        }
+        return run;
+    }
+
+    /** Returns the abridged output with wrapped lines rejoined. */
+    private static String abridgedText(final RunFolderBuilder run) {
+        return OutputFormat.TEXT
+                .write(RunTable.of(RunReader.read(run.write())), true)
+                .replaceAll("\n {10}", " ");
+    }
+}

@@ -1,0 +1,264 @@
+package io.fizeau.transports.aeron;
+
+import io.aeron.Aeron;
+import io.aeron.Image;
+import io.aeron.Subscription;
+import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.ClientTimeoutException;
+import io.aeron.exceptions.ConductorServiceTimeoutException;
+import io.aeron.exceptions.DriverTimeoutException;
+import io.aeron.exceptions.StorageSpaceException;
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.transport.NodeContext;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.agrona.collections.IntHashSet;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.status.CountersReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's Aeron client for one embedded or external media driver, with the response subscriptions that its client
+ * connections share. Used by the polling thread only.
+ */
+final class DriverClient {
+
+    private static final long AWAIT_MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(10);
+    private static final long AWAIT_MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final int UDP_RESPONSE_STREAM_ID = 1002;
+    private static final int KEEP_ALIVES_PER_TIMEOUT = 8;
+
+    final Path directory;
+    private final @Nullable EmbeddedDriver driver;
+    final @Nullable AgentInvoker driverInvoker;
+    private final DriverConfig config;
+    private final DriverErrorHandler errors;
+    final Aeron aeron;
+    private final AgentInvoker conductor;
+    private final Map<String, ResponseSubscription> responseSubscriptions = new HashMap<>();
+    private final List<Subscription> subscriptions = new ArrayList<>();
+
+    private DriverClient(
+            final Path directory,
+            final @Nullable EmbeddedDriver driver,
+            final DriverConfig config,
+            final NodeContext context) {
+        this.directory = directory;
+        this.driver = driver;
+        this.driverInvoker = driver == null ? null : driver.invoker();
+        this.config = config;
+        this.errors = new DriverErrorHandler(context.errors(), directory, config);
+        this.aeron = Aeron.connect(new Aeron.Context()
+                .preTouchMappedMemory(true)
+                .aeronDirectoryName(directory.toString())
+                .clientName(context.name())
+                .useConductorAgentInvoker(true)
+                .driverAgentInvoker(driverInvoker)
+                .awaitingIdleStrategy(new BackoffIdleStrategy(10, 10, AWAIT_MIN_PARK_NS, AWAIT_MAX_PARK_NS))
+                .errorHandler(this::onError)
+                .subscriberErrorHandler(errors)
+                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(config.inactivityTimeoutNs()))
+                .keepAliveIntervalNs(config.inactivityTimeoutNs() / KEEP_ALIVES_PER_TIMEOUT));
+        this.conductor = aeron.conductorAgentInvoker();
+    }
+
+    /** Connects to an embedded driver, which is closed with this client. */
+    static DriverClient connectEmbedded(
+            final EmbeddedDriver driver, final DriverConfig config, final NodeContext context) {
+        try {
+            return new DriverClient(driver.directory().path(), driver, config, context);
+        } catch (final RuntimeException e) {
+            driver.close();
+            throw new TransportException(
+                    NextStep.FAIL_RUN,
+                    "the Aeron client cannot connect to the embedded media driver in "
+                            + driver.directory().path() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /** Connects to an external driver, which may be embedded in a peer's node. */
+    static DriverClient connectExternal(final Path directory, final DriverConfig config, final NodeContext context) {
+        try {
+            return new DriverClient(directory, null, config, context);
+        } catch (final RuntimeException e) {
+            throw new TransportException(
+                    NextStep.RETRY,
+                    "the Aeron client cannot connect to the media driver in " + directory + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    boolean isEmbedded() {
+        return driver != null;
+    }
+
+    /** Returns whether the driver has terminated or has timed this client out. */
+    boolean isClosed() {
+        return aeron.isClosed();
+    }
+
+    /** Runs the client conductor, which handles new images, keep-alives and timeouts. */
+    int invokeConductor() {
+        return conductor.invoke();
+    }
+
+    /** Runs one duty cycle of the driver and the client conductor, for setup code that blocks. */
+    void invokeAgents() {
+        if (driverInvoker != null) {
+            driverInvoker.invoke();
+        }
+        conductor.invoke();
+    }
+
+    /** Returns the URI of a publication, with explicit sizes that override an external driver's defaults. */
+    String publicationChannel(final String channel) {
+        return appendParameters(
+                withUserParameters(channel),
+                "term-length=" + config.termBytes() + "|mtu=" + config.mtuBytes()
+                        + (isUdp(channel) ? "|so-sndbuf=" + config.socketBufferBytes() : ""));
+    }
+
+    /** Returns the URI of a subscription, with its sizes and congestion control. */
+    String subscriptionChannel(final String channel) {
+        final String uri = withUserParameters(channel);
+        return isUdp(channel)
+                ? appendParameters(
+                        uri,
+                        "rcv-wnd=" + config.windowBytes() + "|so-rcvbuf=" + config.socketBufferBytes() + "|cc="
+                                + config.congestionControl())
+                : uri;
+    }
+
+    private String withUserParameters(final String channel) {
+        return config.channelParameters().isEmpty() ? channel : appendParameters(channel, config.channelParameters());
+    }
+
+    /** Returns the response subscription for connections to a target, and creates it on first use. */
+    ResponseSubscription responseSubscription(
+            final AeronMedium medium,
+            final AeronTarget target,
+            final Consumer<Image> onImage,
+            final Runnable onUnavailableImage) {
+        final String channel = medium.responseSubscriptionChannel(target);
+        ResponseSubscription existing = responseSubscriptions.get(channel);
+        if (existing == null) {
+            // All IPC clients of a driver share one channel, so each needs a unique stream ID.
+            final int streamId =
+                    isUdp(channel) ? UDP_RESPONSE_STREAM_ID : (int) aeron.nextCorrelationId() | Integer.MIN_VALUE;
+            final Subscription subscription = subscribe(channel, streamId, onImage, onUnavailableImage);
+            final int port = isUdp(channel) ? portOf(AeronEndpoints.awaitBound(this, subscription)) : 0;
+            existing = new ResponseSubscription(subscription, port, streamId);
+            responseSubscriptions.put(channel, existing);
+        }
+        return existing;
+    }
+
+    Subscription subscribe(
+            final String channel,
+            final int streamId,
+            final Consumer<Image> onImage,
+            final Runnable onUnavailableImage) {
+        final Subscription subscription = aeron.addSubscription(
+                subscriptionChannel(channel), streamId, onImage::accept, image -> onUnavailableImage.run());
+        subscriptions.add(subscription);
+        return subscription;
+    }
+
+    /** Translates an Aeron exception into one with a user-facing message. */
+    TransportException translateError(final String action, final RuntimeException e) {
+        if (e instanceof TransportException translated) {
+            return translated;
+        }
+        final String message = String.valueOf(e.getMessage());
+        if (e instanceof StorageSpaceException || message.contains("insufficient usable storage")) {
+            return errors.insufficientSpace(e);
+        }
+        if (message.contains("Address already in use")) {
+            return new TransportException(NextStep.RETRY, action + ": the port is taken", e);
+        }
+        if (message.contains("Cannot assign requested address")) {
+            return TransportException.badRequest(action + ": the address is not local to this host", e);
+        }
+        return new TransportException(
+                e instanceof AeronException ? NextStep.RETRY : NextStep.FAIL_RUN, action + ": " + message, e);
+    }
+
+    void close() {
+        try {
+            if (driver == null && !aeron.isClosed()) {
+                awaitReleased();
+            }
+            aeron.close();
+        } finally {
+            if (driver != null) {
+                driver.close();
+            }
+        }
+    }
+
+    /**
+     * Waits until an external driver has released this client's ports, which it does only after their images have
+     * lingered. An embedded driver needs no wait, because it closes with the node.
+     */
+    private void awaitReleased() {
+        final IntHashSet statusIds = new IntHashSet();
+        for (final Subscription subscription : subscriptions) {
+            statusIds.add(subscription.channelStatusId());
+            subscription.close();
+        }
+        final long startNs = System.nanoTime();
+        try {
+            while (!aeron.isClosed()
+                    && System.nanoTime() - startNs < config.inactivityTimeoutNs()
+                    && hasActiveEndpoints(statusIds)) {
+                invokeConductor();
+                LockSupport.parkNanos(AWAIT_MAX_PARK_NS);
+            }
+        } catch (final AeronException e) {
+            // The driver has terminated, so it holds no resources. The connections have been notified.
+            statusIds.clear();
+        }
+    }
+
+    private boolean hasActiveEndpoints(final IntHashSet statusIds) {
+        final CountersReader counters = aeron.countersReader();
+        statusIds.removeIf(id -> id < 0 || counters.getCounterState(id) != CountersReader.RECORD_ALLOCATED);
+        return !statusIds.isEmpty() || aeron.hasActiveCommands();
+    }
+
+    /**
+     * Forwards errors other than the loss of the driver. The loss of a peer's driver closes the connections, and the
+     * node detects and reports the loss of its own driver.
+     */
+    private void onError(final Throwable error) {
+        final boolean isDriverLoss = error instanceof DriverTimeoutException
+                || error instanceof ConductorServiceTimeoutException
+                || error instanceof ClientTimeoutException
+                || error instanceof AgentTerminationException;
+        if (!isDriverLoss) {
+            errors.onError(error);
+        }
+    }
+
+    private static int portOf(final String endpoint) {
+        return Integer.parseInt(endpoint.substring(endpoint.lastIndexOf(':') + 1));
+    }
+
+    private static boolean isUdp(final String channel) {
+        return channel.startsWith("aeron:udp");
+    }
+
+    private static String appendParameters(final String channel, final String parameters) {
+        return channel + (channel.indexOf('?') < 0 ? '?' : '|') + parameters;
+    }
+}

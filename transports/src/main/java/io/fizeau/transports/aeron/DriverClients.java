@@ -1,0 +1,185 @@
+package io.fizeau.transports.aeron;
+
+import io.aeron.CommonContext;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadRoleKind;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.AgentInvoker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The media driver clients of a node. A UDP node has one, for an embedded or external driver. An IPC node has one for
+ * its own driver once it listens, and one for the driver of each server that it connects to. Used by the polling thread
+ * only.
+ */
+final class DriverClients {
+    private static final long THREADED_DRIVER_PARK_NS = TimeUnit.MILLISECONDS.toNanos(3);
+
+    private final AeronMedium medium;
+    private final AeronNodeConfig config;
+    private final NodeContext context;
+    private final List<DriverClient> clients = new ArrayList<>();
+    private @Nullable DriverClient primary;
+    private @Nullable AgentInvoker driverInvoker;
+
+    DriverClients(final AeronMedium medium, final AeronNodeConfig config, final NodeContext context) {
+        this.medium = medium;
+        this.config = config;
+        this.context = context;
+    }
+
+    /** Launches or connects to the node's primary driver, if it needs one from the start. */
+    void openPrimary() {
+        final Path external = config.externalDirectory();
+        if (external != null) {
+            primary = connectExternal(external);
+        } else if (!medium.sharesServerDriver()) {
+            primary = launchEmbedded(null);
+        }
+    }
+
+    /** Returns the invoker of the embedded driver, or null if there is no such driver or it has its own threads. */
+    @Nullable
+    AgentInvoker driverInvoker() {
+        return driverInvoker;
+    }
+
+    /**
+     * Returns the client for listening: that of the driver in the address, or else the primary one, launched on demand.
+     */
+    DriverClient forServer(final AeronTarget target) {
+        final Path requested = target.directory();
+        if (requested == null || (primary != null && requested.equals(primary.directory))) {
+            if (primary == null) {
+                primary = launchEmbedded(null);
+            }
+            return primary;
+        }
+        if (isRunning(requested)) {
+            final DriverClient client = findConnected(requested);
+            return client == null ? connectExternal(requested) : client;
+        }
+        if (primary != null && primary.isEmbedded()) {
+            throw TransportException.badRequest("address " + target.address().text() + ": no media driver runs in "
+                    + requested + ", and this node already runs one in " + primary.directory);
+        }
+        // The previous driver in this directory has terminated. Peers know the address, so reuse it.
+        final DriverClient created = launchEmbedded(requested);
+        primary = created;
+        return created;
+    }
+
+    /** Returns the client for connecting to a target, or null if the target's driver is not running. */
+    @Nullable
+    DriverClient forClient(final AeronTarget target) {
+        final Path requested = target.directory();
+        if (requested == null) {
+            return primary;
+        }
+        final DriverClient client = findConnected(requested);
+        return client != null || !isRunning(requested) ? client : connectExternal(requested);
+    }
+
+    /** Returns whether the primary driver has terminated or has timed this node out. */
+    boolean isPrimaryLost() {
+        return primary != null && primary.isClosed();
+    }
+
+    /** Replaces the lost primary driver. If this throws, it may be retried. */
+    void replacePrimary() {
+        final DriverClient lost = primary;
+        if (lost != null) {
+            primary = null;
+            driverInvoker = null;
+            clients.remove(lost);
+            lost.close();
+        }
+        openPrimary();
+    }
+
+    int invokeConductors() {
+        int workCount = 0;
+        for (final DriverClient client : clients) {
+            workCount += client.invokeConductor();
+        }
+        return workCount;
+    }
+
+    /** Lets the embedded driver send pending data while the node closes, and returns the work count. */
+    int flushDriver() {
+        final AgentInvoker invoker = driverInvoker;
+        if (invoker != null) {
+            return invoker.invoke();
+        }
+        if (primary != null && primary.isEmbedded() && !medium.sharesServerDriver()) {
+            LockSupport.parkNanos(THREADED_DRIVER_PARK_NS);
+        }
+        return 0;
+    }
+
+    /** Removes the closed clients other than the primary one. */
+    void removeClosed() {
+        for (int i = clients.size() - 1; i >= 0; i--) {
+            final DriverClient client = clients.get(i);
+            if (client.isClosed() && client != primary) {
+                clients.remove(i);
+                client.close();
+            }
+        }
+    }
+
+    void close() {
+        driverInvoker = null;
+        for (int i = clients.size() - 1; i >= 0; i--) {
+            try {
+                clients.get(i).close();
+            } catch (final RuntimeException e) {
+                context.errors().onError(e);
+            }
+        }
+        clients.clear();
+    }
+
+    private @Nullable DriverClient findConnected(final Path directory) {
+        for (final DriverClient client : clients) {
+            if (client.directory.equals(directory) && !client.isClosed()) {
+                return client;
+            }
+        }
+        return null;
+    }
+
+    private DriverClient connectExternal(final Path directory) {
+        final DriverClient client = DriverClient.connectExternal(directory, config.driver(), context);
+        clients.add(client);
+        return client;
+    }
+
+    private DriverClient launchEmbedded(final @Nullable Path directory) {
+        // IPC messages do not pass through the driver.
+        final ThreadRoleKind networkThreads =
+                medium.sharesServerDriver() ? ThreadRoleKind.HOUSEKEEPING : ThreadRoleKind.DRIVER;
+        final DriverClient client = DriverClient.connectEmbedded(
+                EmbeddedDriver.launch(config.driver(), directory, networkThreads, context), config.driver(), context);
+        clients.add(client);
+        driverInvoker = client.driverInvoker;
+        return client;
+    }
+
+    private boolean isRunning(final Path directory) {
+        try {
+            return CommonContext.isDriverActive(
+                    directory.toFile(),
+                    TimeUnit.NANOSECONDS.toMillis(config.driver().inactivityTimeoutNs()),
+                    message -> {});
+        } catch (final RuntimeException e) {
+            // The CnC file has an incompatible version, or its driver died during startup.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.fizeau.transports.aeron;
+
+import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.StorageSpaceException;
+import io.fizeau.core.error.TransportException;
+import java.nio.file.Path;
+import org.agrona.ErrorHandler;
+
+/**
+ * The error handler of Aeron's agents. It suppresses warnings and translates errors that the user can fix.
+ *
+ * @param errors the delegate.
+ * @param directory the driver's directory.
+ * @param config the driver's configuration.
+ */
+record DriverErrorHandler(ErrorHandler errors, Path directory, DriverConfig config) implements ErrorHandler {
+    @Override
+    public void onError(final Throwable error) {
+        if (error instanceof StorageSpaceException) {
+            errors.onError(insufficientSpace(error));
+        } else if (!(error instanceof AeronException aeron) || aeron.category() != AeronException.Category.WARN) {
+            errors.onError(error);
+        }
+    }
+
+    /** Returns the exception for a log buffer that does not fit its file system. */
+    TransportException insufficientSpace(final Throwable cause) {
+        return EmbeddedDriver.LogBufferSpace.insufficientSpace(
+                directory,
+                EmbeddedDriver.LogBufferSpace.logBytes(config.termBytes()),
+                "term=" + config.termBytes(),
+                cause);
+    }
+}

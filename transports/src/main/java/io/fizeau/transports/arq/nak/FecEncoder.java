@@ -1,0 +1,117 @@
+package io.fizeau.transports.arq.nak;
+
+import io.fizeau.transports.datagram.session.ArqCounters;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
+import io.fizeau.transports.datagram.session.ProtocolContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
+import io.fizeau.transports.datagram.session.ReliabilityProtocol;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+
+/** Accumulates the parity of a block as its segments are sent, and sends the repair datagrams when the block closes. */
+final class FecEncoder implements FecSendHook {
+    private final FecOptions options;
+    private final ProtocolContext output;
+    private final ArqCounters counters;
+    private final BlockCode code;
+    private final DatagramBuffer parity;
+    private final int slotBytes;
+    private final byte[] blockIndices; // index in its block of each segment that may be retransmitted
+    private final int mask;
+
+    private long next; // next new segment
+    private long first;
+    private int count;
+    private int codedBytes;
+    private long openedNs;
+    private boolean isClosed;
+    private int nextRow;
+
+    FecEncoder(final ProtocolEnvironment context, final int payloadBytes, final FecOptions options) {
+        final ProtocolSettings settings = context.settings();
+        this.options = options;
+        this.output = context.sender();
+        this.counters = context.counters();
+        this.code = new BlockCode(options.segments(), options.repairs());
+        this.slotBytes = BitUtil.align(FecCodec.HEADROOM + BlockCode.LENGTH_BYTES + payloadBytes, Long.BYTES);
+        this.parity = settings.allocate(options.repairs() * slotBytes);
+        this.blockIndices = new byte[settings.receiveCapacitySegments()];
+        this.mask = blockIndices.length - 1;
+        this.next = settings.initialSendSequence();
+    }
+
+    /** Returns the segment's index in its block. */
+    @Override
+    public int flags(final long sequence) {
+        return sequence < next ? blockIndices[(int) sequence & mask] : count;
+    }
+
+    @Override
+    public void onSent(
+            final long sequence, final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        if (count == 0) {
+            first = sequence;
+            openedNs = nowNs;
+            codedBytes = 0;
+        }
+        final int codedLength = BlockCode.LENGTH_BYTES + length;
+        for (int row = 0; row < options.repairs(); row++) {
+            final int parityOffset = row * slotBytes + FecCodec.HEADROOM;
+            if (codedLength > codedBytes) {
+                parity.view().setMemory(parityOffset + codedBytes, codedLength - codedBytes, (byte) 0);
+            }
+            code.addData(row, count, buffer, offset - BlockCode.LENGTH_BYTES, codedLength, parity.view(), parityOffset);
+        }
+        codedBytes = Math.max(codedBytes, codedLength);
+        blockIndices[(int) sequence & mask] = (byte) count;
+        next = sequence + 1;
+        count++;
+        isClosed = count == options.segments();
+    }
+
+    @Override
+    public boolean closeBlockIfDue(final long nowNs) {
+        if (count > 0 && nowNs - openedNs >= options.blockDelayNs()) {
+            isClosed = true;
+        }
+        return isClosed;
+    }
+
+    @Override
+    public boolean sendRepairs() {
+        if (!isClosed) {
+            return true;
+        }
+        while (nextRow < options.repairs()) {
+            final int offset = nextRow * slotBytes;
+            FecCodec.putRepair(
+                    parity.view(),
+                    offset + DatagramHeaderCodec.HEADER_BYTES,
+                    first,
+                    count,
+                    options.repairs(),
+                    codedBytes);
+            if (!output.send(FecCodec.REPAIR, nextRow, parity, offset, FecCodec.HEADROOM + codedBytes)) {
+                return false;
+            }
+            counters.repairsSent++;
+            nextRow++;
+        }
+        nextRow = 0;
+        count = 0;
+        isClosed = false;
+        return true;
+    }
+
+    @Override
+    public boolean isBlockOpen() {
+        return count > 0;
+    }
+
+    @Override
+    public long deadlineNs() {
+        return count > 0 ? openedNs + options.blockDelayNs() : ReliabilityProtocol.NEVER;
+    }
+}

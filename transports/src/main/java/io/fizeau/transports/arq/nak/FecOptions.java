@@ -1,0 +1,46 @@
+package io.fizeau.transports.arq.nak;
+
+import io.fizeau.core.error.TransportException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Options of {@link ForwardErrorCorrection}. Client and server may use different values.
+ *
+ * @param segments the segments per block, k, 1 to 32.
+ * @param repairs the repair datagrams per block, m, 1 to 8.
+ * @param blockDelayNs the time after its first segment at which a partial block closes. 0 closes it as soon as the
+ *     sender is polled and has nothing to send.
+ * @param nakOptions the NAK options. {@link NakOptions#nakDelayNs()} should exceed the duration of a block: it is how
+ *     long a gap waits for a repair datagram if nothing from a later block arrives.
+ */
+public record FecOptions(int segments, int repairs, long blockDelayNs, NakOptions nakOptions) {
+    /** The max number of segments per block. */
+    public static final int MAX_SEGMENTS = 32;
+
+    /** The max number of repair datagrams per block. */
+    public static final int MAX_REPAIRS = 8;
+
+    private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /**
+     * Validates the options.
+     *
+     * @throws TransportException if a value is out of range.
+     */
+    public FecOptions {
+        TransportException.requireWithin("segments", segments, 1, MAX_SEGMENTS);
+        TransportException.requireWithin("repairs", repairs, 1, MAX_REPAIRS);
+        TransportException.requireWithin("blockDelayNs", blockDelayNs, 0, MAX_DELAY_NS);
+    }
+
+    /** Returns the default options. */
+    public static FecOptions defaults() {
+        final NakOptions nakOptions = NakOptions.defaults().withNakDelayNs(TimeUnit.MILLISECONDS.toNanos(10));
+        return new FecOptions(8, 1, TimeUnit.MILLISECONDS.toNanos(1), nakOptions);
+    }
+
+    /** Returns a copy with the given block parameters. */
+    public FecOptions withBlocks(final int newSegments, final int newRepairs, final long newBlockDelayNs) {
+        return new FecOptions(newSegments, newRepairs, newBlockDelayNs, nakOptions);
+    }
+}

@@ -1,0 +1,119 @@
+package io.fizeau.transports.arq.stream;
+
+import io.fizeau.core.transport.SendStatus;
+import io.fizeau.transports.datagram.session.ArqCounters;
+import io.fizeau.transports.datagram.session.DatagramTrace;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.ProtocolContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ReliabilityProtocol;
+import org.agrona.DirectBuffer;
+
+/** Base class of senders: the send queue and flow control. */
+public abstract class SegmentSender {
+    /** The datagram output. */
+    protected final ProtocolContext output;
+
+    /** The protocol counters. */
+    protected final ArqCounters counters;
+
+    /** The event trace. */
+    protected final DatagramTrace trace;
+
+    /** The unacknowledged segments. */
+    protected final SendQueue queue;
+
+    /** The first segment that was never sent. */
+    protected long nextUnsent;
+
+    /** The first segment beyond the peer's receive window. */
+    protected long credit;
+
+    /**
+     * The time at which the socket rejected a send, or {@link ReliabilityProtocol#NEVER} if the last send succeeded.
+     */
+    protected long socketBlockedNs = ReliabilityProtocol.NEVER;
+
+    /**
+     * Allocates a queue that holds one window, or the largest message if that is more.
+     *
+     * @param headroom the bytes reserved for headers before each payload.
+     * @param payloadBytes the max segment payload.
+     */
+    protected SegmentSender(final ProtocolEnvironment context, final int headroom, final int payloadBytes) {
+        this.output = context.sender();
+        this.counters = context.counters();
+        this.trace = context.trace();
+        this.queue = new SendQueue(context.settings(), headroom, payloadBytes);
+        this.nextUnsent = context.settings().initialSendSequence();
+        this.credit = nextUnsent + context.settings().receiveCapacitySegments();
+    }
+
+    /** Sends all segments that may be sent now. */
+    public abstract void transmit(long nowNs);
+
+    /** Runs expired timers. */
+    protected abstract void onTime(long nowNs);
+
+    /** Returns the next timer deadline, or {@link ReliabilityProtocol#NEVER}. Not used while the socket is blocked. */
+    protected abstract long timerDeadlineNs();
+
+    /**
+     * Returns the first segment to which a new message may be appended; see {@link SendQueue#offer}. The default is
+     * {@link Long#MAX_VALUE}: each message starts a new segment unless sends are batched.
+     */
+    protected long firstAppendable() {
+        return Long.MAX_VALUE;
+    }
+
+    final SendStatus offer(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        if (!queue.offer(buffer, offset, length, firstAppendable())) {
+            return SendStatus.BACK_PRESSURED;
+        }
+        trace.record(nowNs, DatagramTraceEvent.ACCEPTED, queue.messageCount() - 1, queue.latestMessageStart(), (int)
+                queue.last());
+        transmit(nowNs);
+        return SendStatus.ACCEPTED;
+    }
+
+    final SendStatus flush(final long nowNs) {
+        queue.closeLast();
+        transmit(nowNs);
+        return nextUnsent < queue.end() ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
+    }
+
+    final long deadlineNs() {
+        return socketBlockedNs == ReliabilityProtocol.NEVER ? timerDeadlineNs() : socketBlockedNs;
+    }
+
+    /** Returns the sequence number of the first unacknowledged segment. */
+    public final long firstUnacked() {
+        return queue.first();
+    }
+
+    /** Returns the sequence number of the first segment that was never sent. */
+    public final long nextUnsent() {
+        return nextUnsent;
+    }
+
+    /** Returns the index of a queued segment in an array of the queue's capacity. */
+    protected final int index(final long sequence) {
+        return queue.index(sequence);
+    }
+
+    /**
+     * Releases all segments before {@code end}, which the peer has acknowledged.
+     *
+     * @return false if they were already released.
+     */
+    protected final boolean release(final long end, final long nowNs) {
+        if (end <= queue.first()) {
+            return false;
+        }
+        for (long sequence = queue.first(); sequence < end; sequence++) {
+            trace.record(nowNs, DatagramTraceEvent.ACKNOWLEDGED, -1, sequence, queue.length(sequence));
+        }
+        queue.release(end);
+        return true;
+    }
+}

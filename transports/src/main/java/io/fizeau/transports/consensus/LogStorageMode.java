@@ -1,0 +1,7 @@
+package io.fizeau.transports.consensus;
+
+/** The storage of a node's log. */
+enum LogStorageMode {
+    MEMORY,
+    FILE
+}

@@ -1,0 +1,9 @@
+package io.fizeau.transports.datagram.trace;
+
+/** The side of a connection. */
+public enum TraceRole {
+    /** The side that connected. */
+    CLIENT,
+    /** The side that accepted. */
+    SERVER
+}

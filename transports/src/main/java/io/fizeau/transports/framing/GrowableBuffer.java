@@ -1,0 +1,81 @@
+package io.fizeau.transports.framing;
+
+import io.fizeau.core.memory.BufferLease;
+import io.fizeau.core.memory.MemoryBudget;
+import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** A growable buffer that can be charged to a {@link MemoryBudget}. Not thread-safe, except for {@link #close()}. */
+abstract class GrowableBuffer {
+    final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    final boolean isDirect;
+    ByteBuffer bytes;
+    int capacity;
+    private ByteBuffer idleBuffer; // the small buffer used while idle; not charged to the budget
+    private @Nullable BufferLease lease; // written once, before this buffer is published
+
+    GrowableBuffer(final boolean isDirect, final int capacityBytes) {
+        this.isDirect = isDirect;
+        this.idleBuffer = BufferLease.allocate(isDirect, capacityBytes);
+        this.bytes = idleBuffer;
+        this.capacity = capacityBytes;
+        view.wrap(bytes);
+    }
+
+    /** Charges growth to the process-wide memory budget. The buffer must then be closed. */
+    final void enableBudget() {
+        lease = new BufferLease(MemoryBudget.ofProcess(isDirect), isDirect);
+    }
+
+    /** Releases the budgeted memory after the connection has closed. May be called from any thread. */
+    public void close() {
+        final BufferLease currentLease = lease;
+        if (currentLease != null) {
+            currentLease.close();
+        }
+    }
+
+    final ByteBuffer allocate(final int capacityBytes) {
+        return lease == null ? BufferLease.allocate(isDirect, capacityBytes) : lease.acquire(capacityBytes);
+    }
+
+    /** Switches to a new buffer. The old one is released, or becomes the idle buffer if it is small. */
+    final void replace(final ByteBuffer newBytes) {
+        final ByteBuffer old = bytes;
+        wrap(newBytes);
+        if (lease == null || old.capacity() <= idleBuffer.capacity()) {
+            return;
+        }
+        if (old.capacity() > BufferLease.UNCOUNTED_BYTES) {
+            lease.release(old);
+        } else {
+            idleBuffer = old;
+        }
+    }
+
+    /** Discards all memory, including the idle buffer. */
+    final void discardBuffers() {
+        replace(allocate(0));
+        idleBuffer = bytes;
+    }
+
+    /** Offers the empty buffer for reuse if it is large or memory is scarce. */
+    final void shrinkIfWorthwhile() {
+        final BufferLease currentLease = lease;
+        if (capacity > BufferLease.UNCOUNTED_BYTES
+                && capacity > idleBuffer.capacity()
+                && currentLease != null
+                && currentLease.shouldReleaseWhenIdle(capacity)) {
+            final ByteBuffer grown = bytes;
+            wrap(idleBuffer);
+            currentLease.cacheSpare(grown);
+        }
+    }
+
+    private void wrap(final ByteBuffer newBytes) {
+        bytes = newBytes;
+        capacity = newBytes.capacity();
+        view.wrap(newBytes);
+    }
+}

@@ -1,0 +1,46 @@
+package io.fizeau.transports.framing;
+
+import io.fizeau.transports.loop.ConnectionLifecycle;
+
+/**
+ * Decodes the messages of one connection and delivers them to its handler without copying. Confined to the
+ * delivering thread.
+ */
+public interface MessageReader {
+
+    /** Returns whether the peer's connection preface is still outstanding. Always false if none is expected. */
+    boolean awaitsPreface();
+
+    /** Checks the peer's connection preface, and consumes it if it is {@link PrefaceStatus#VALID}. */
+    PrefaceStatus readPreface(ReceiveBuffer in);
+
+    /**
+     * Delivers complete messages until one of the conditions in {@link ReadResult} applies. Exceptions from the
+     * handler propagate, and the caller must then close the connection. Call only between {@link ConnectionLifecycle#beginDelivery()}
+     * and {@link ConnectionLifecycle#endDelivery()}.
+     *
+     * @param in the received bytes; consumed messages are removed.
+     * @param limit the max number of messages.
+     * @return the number of consumed messages.
+     */
+    int deliver(ReceiveBuffer in, int limit);
+
+    /** Returns why the last {@link #deliver} call stopped. */
+    ReadResult lastResult();
+
+    /**
+     * Returns how many contiguous bytes the next delivery needs, as far as is known. The result exceeds the
+     * readable bytes unless a message is complete, and is bounded by the max message length.
+     *
+     * @param in the received bytes, which {@link #deliver} has not found malformed.
+     */
+    int requiredBytes(ReceiveBuffer in);
+
+    /**
+     * Returns whether a peer may still read after its end of stream, so that pending output is sent before the
+     * close. The default is false.
+     */
+    default boolean supportsHalfClose() {
+        return false;
+    }
+}

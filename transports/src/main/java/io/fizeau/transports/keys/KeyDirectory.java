@@ -1,0 +1,297 @@
+package io.fizeau.transports.keys;
+
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Availability;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A directory of keys, created on first use. Both sides of a connection either have a copy of it, or each has its own
+ * and lists the other's certificate in {@value #PEERS_FILE}.
+ *
+ * <p>As with ssh, the directory and its files must be accessible to their owner only; otherwise nothing is read. No
+ * secret appears in a message, in {@link #toString()} or in a name.
+ *
+ * <p>Immutable and thread-safe. Methods that read files block, so call them once when a node opens.
+ */
+public final class KeyDirectory {
+    /** The key directory option. */
+    public static final Option<String> KEYS = Option.text(
+            "keys", "", "the key directory, created on first use; default: $FIZEAU_KEYS, else ~/.fizeau/keys");
+
+    /** The environment variable that overrides the default directory. Forks and servers inherit it. */
+    public static final String ENVIRONMENT_VARIABLE = "FIZEAU_KEYS";
+
+    /** The length of a pre-shared key. */
+    public static final int PRE_SHARED_KEY_BYTES = 32;
+
+    static final String ALIAS = "fizeau";
+    static final String STORE_TYPE = "PKCS12";
+    static final String IDENTITY_FILE = "identity.p12";
+    static final String PASSWORD_FILE = "password";
+    static final String CERTIFICATE_FILE = "certificate.pem";
+    static final String PEERS_FILE = "peers.pem";
+    static final String PRE_SHARED_KEY_FILE = "pre-shared.key";
+
+    private static final String OWN_CERTIFICATE_ALIAS = "own";
+    private static final String RECREATE_ADVICE = "delete the directory, and the next use creates new keys";
+
+    private final Path path;
+
+    private KeyDirectory(final Path path) {
+        this.path = path;
+    }
+
+    /**
+     * Returns the configured key directory, or the default one. Does not access it.
+     *
+     * @param settings values for {@link #KEYS}.
+     * @throws TransportException if no directory is configured and HOME is not set.
+     */
+    public static Path resolvePath(final Settings settings) {
+        final String configured = settings.get(KEYS);
+        return configured.isEmpty() ? defaultPath() : Path.of(configured).toAbsolutePath();
+    }
+
+    /**
+     * Returns the value of {@value #ENVIRONMENT_VARIABLE}, or else {@code .fizeau/keys} under HOME. The directory may not exist
+     * yet.
+     *
+     * @throws TransportException if neither variable is set.
+     */
+    public static Path defaultPath() {
+        final String override = System.getenv(ENVIRONMENT_VARIABLE);
+        if (override != null && !override.isEmpty()) {
+            return Path.of(override).toAbsolutePath();
+        }
+        final String home = System.getenv("HOME");
+        if (home == null || home.isEmpty()) {
+            throw TransportException.badRequest(
+                    "HOME is not set: set " + ENVIRONMENT_VARIABLE + " to a directory for keys");
+        }
+        return Path.of(home, ".fizeau", "keys").toAbsolutePath();
+    }
+
+    /**
+     * Checks that the keys of a spec are usable or can be created. Creates nothing.
+     *
+     * @param settings values for {@link #KEYS}.
+     */
+    public static Availability availability(final Settings settings) {
+        try {
+            final Path directory = resolvePath(settings);
+            if (KeyDirectoryGenerator.isAbsent(directory)) {
+                requireCreatable(directory);
+            } else {
+                open(directory);
+            }
+            return Availability.available();
+        } catch (final TransportException e) {
+            return Availability.unavailable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void requireCreatable(final Path directory) {
+        Path parent = directory.getParent();
+        while (parent != null && !Files.exists(parent)) {
+            parent = parent.getParent();
+        }
+        if (parent == null || !Files.isDirectory(parent) || !Files.isWritable(parent)) {
+            throw TransportException.badRequest("cannot create keys in " + directory + ": " + parent
+                    + " is not a writable directory; select another with keys=DIR or " + ENVIRONMENT_VARIABLE);
+        }
+    }
+
+    /**
+     * Opens the directory of a spec, and creates the keys if they do not exist.
+     *
+     * @param settings values for {@link #KEYS}.
+     * @throws TransportException if the keys cannot be created, are incomplete, or are accessible to other users.
+     */
+    public static KeyDirectory openOrCreate(final Settings settings) {
+        final Path directory = resolvePath(settings);
+        KeyDirectoryGenerator.generateIfAbsent(directory);
+        return open(directory);
+    }
+
+    /**
+     * Checks the certificate's expiry date. Keys are never renewed automatically, because other hosts can have copies.
+     *
+     * @throws TransportException if the certificate has expired or cannot be read.
+     */
+    public void requireNotExpired() {
+        try {
+            final Instant notAfter = ((X509Certificate) trustStore().getCertificate(OWN_CERTIFICATE_ALIAS))
+                    .getNotAfter()
+                    .toInstant();
+            if (notAfter.isBefore(Instant.now())) {
+                throw unusable(IDENTITY_FILE, "it expired on " + LocalDate.ofInstant(notAfter, ZoneOffset.UTC), null);
+            }
+        } catch (final GeneralSecurityException e) {
+            throw unusable(IDENTITY_FILE, "its certificate cannot be read", e);
+        }
+    }
+
+    /**
+     * Opens a key directory after checking that it is complete and owner-only. Reads no keys.
+     *
+     * @throws TransportException if the directory or a file is missing or accessible to other users.
+     */
+    public static KeyDirectory open(final Path directory) {
+        if (!Files.isDirectory(directory)) {
+            throw TransportException.badRequest(directory + " is not a key directory");
+        }
+        OwnerOnlyFiles.requireOwnerOnly(directory);
+        for (final String name : new String[] {IDENTITY_FILE, PASSWORD_FILE, PRE_SHARED_KEY_FILE}) {
+            if (!Files.isRegularFile(directory.resolve(name))) {
+                throw TransportException.badRequest("the keys in " + directory + " are not complete, " + name
+                        + " is missing: if it holds nothing else, " + RECREATE_ADVICE);
+            }
+            OwnerOnlyFiles.requireOwnerOnly(directory.resolve(name));
+        }
+        final Path peers = directory.resolve(PEERS_FILE);
+        if (Files.exists(peers, LinkOption.NOFOLLOW_LINKS)) {
+            OwnerOnlyFiles.requireOwnerOnly(peers);
+        }
+        return new KeyDirectory(directory);
+    }
+
+    /** Returns the path of the directory. */
+    public Path path() {
+        return path;
+    }
+
+    /**
+     * Returns a copy of the pre-shared key from which the AEAD layers derive their keys. The caller should zero it
+     * after use.
+     *
+     * @return {@value #PRE_SHARED_KEY_BYTES} bytes.
+     * @throws TransportException if the file is unreadable or has the wrong length.
+     */
+    public byte[] preSharedKey() {
+        final byte[] key = read(PRE_SHARED_KEY_FILE);
+        if (key.length != PRE_SHARED_KEY_BYTES) {
+            throw unusable(
+                    PRE_SHARED_KEY_FILE, "it has " + key.length + " bytes and must have " + PRE_SHARED_KEY_BYTES, null);
+        }
+        return key;
+    }
+
+    /**
+     * Returns the key managers that authenticate this side in a TLS handshake.
+     *
+     * @throws TransportException if the files are unreadable or inconsistent.
+     */
+    public KeyManager[] keyManagers() {
+        final char[] password = password();
+        try {
+            final KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(identity(password), password);
+            return factory.getKeyManagers();
+        } catch (final GeneralSecurityException e) {
+            throw unusable(IDENTITY_FILE, "its private key cannot be loaded", e);
+        } finally {
+            Arrays.fill(password, '\0');
+        }
+    }
+
+    /**
+     * Returns a trust store with the directory's own certificate and those in {@value #PEERS_FILE}, if that file exists.
+     *
+     * @throws TransportException if the files are unreadable or contain no certificates.
+     */
+    public KeyStore trustStore() {
+        final char[] password = password();
+        try {
+            final KeyStore trustStore = KeyStore.getInstance(STORE_TYPE);
+            trustStore.load(null, null);
+            final Certificate ownCertificate = identity(password).getCertificate(ALIAS);
+            if (ownCertificate == null) {
+                throw unusable(IDENTITY_FILE, "it holds no certificate named " + ALIAS, null);
+            }
+            trustStore.setCertificateEntry(OWN_CERTIFICATE_ALIAS, ownCertificate);
+            int count = 0;
+            for (final Certificate peer : peers()) {
+                trustStore.setCertificateEntry("peer-" + count, peer);
+                count++;
+            }
+            return trustStore;
+        } catch (final GeneralSecurityException | IOException e) {
+            throw unusable(IDENTITY_FILE, "its certificate cannot be loaded", e);
+        } finally {
+            Arrays.fill(password, '\0');
+        }
+    }
+
+    private Collection<? extends Certificate> peers() {
+        if (!Files.exists(path.resolve(PEERS_FILE))) {
+            return List.of();
+        }
+        OwnerOnlyFiles.requireOwnerOnly(path.resolve(PEERS_FILE));
+        try (InputStream in = Files.newInputStream(path.resolve(PEERS_FILE))) {
+            return CertificateFactory.getInstance("X.509").generateCertificates(in);
+        } catch (final GeneralSecurityException | IOException e) {
+            throw unusable(PEERS_FILE, "it must contain PEM certificates like " + CERTIFICATE_FILE, e);
+        }
+    }
+
+    private KeyStore identity(final char[] password) {
+        OwnerOnlyFiles.requireOwnerOnly(path.resolve(IDENTITY_FILE));
+        try (InputStream in = Files.newInputStream(path.resolve(IDENTITY_FILE))) {
+            final KeyStore identity = KeyStore.getInstance(STORE_TYPE);
+            identity.load(in, password);
+            return identity;
+        } catch (final GeneralSecurityException | IOException e) {
+            throw unusable(IDENTITY_FILE, "it is corrupt, or " + PASSWORD_FILE + " does not match it", e);
+        }
+    }
+
+    private char[] password() {
+        final byte[] bytes = read(PASSWORD_FILE);
+        try {
+            return new String(bytes, StandardCharsets.US_ASCII).strip().toCharArray();
+        } finally {
+            Arrays.fill(bytes, (byte) 0);
+        }
+    }
+
+    private byte[] read(final String name) {
+        final Path file = path.resolve(name);
+        OwnerOnlyFiles.requireOwnerOnly(file);
+        try {
+            return Files.readAllBytes(file);
+        } catch (final IOException e) {
+            throw unusable(name, "it cannot be read", e);
+        }
+    }
+
+    private TransportException unusable(final String name, final String reason, final @Nullable Exception cause) {
+        final String message = path.resolve(name) + " cannot be used: " + reason + "; " + RECREATE_ADVICE;
+        return TransportException.badRequest(message, cause);
+    }
+
+    @Override
+    public String toString() {
+        return "keys in " + path;
+    }
+}

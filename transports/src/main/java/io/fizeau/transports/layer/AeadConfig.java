@@ -1,0 +1,12 @@
+package io.fizeau.transports.layer;
+
+/**
+ * The AEAD configuration of a node's connections.
+ *
+ * @param suite the cipher suite.
+ * @param limits the key usage limits.
+ * @param isReliable whether the underlying transport is reliable, so that a decryption failure closes the
+ *     connection.
+ * @param isOrdered whether it is also ordered, so that each message can be bound to its position.
+ */
+record AeadConfig(AeadCipherSuite suite, AeadLimits limits, boolean isReliable, boolean isOrdered) {}

@@ -1,0 +1,175 @@
+package io.fizeau.transports.link;
+
+import io.fizeau.core.address.Address;
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.namespace.NetworkNamespace;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.agrona.ErrorHandler;
+
+/**
+ * Serves a link to the other processes of the run over a Unix domain socket. Each connection carries one request line
+ * and a response whose first line is {@code ok} or {@code error REASON}. {@link LinkClient} is the client. Thread-safe.
+ */
+public final class LinkControlServer implements AutoCloseable {
+    /** The system property with the socket path. */
+    public static final String PROPERTY = "fizeau.link";
+
+    static final String BIND = "bind";
+    static final String REACH = "reach";
+    static final String APPLY = "apply";
+    static final String BLACKOUT = "blackout";
+    static final String REPORT = "report";
+    static final String NODES = "nodes";
+    static final String HOSTS = "hosts";
+    static final String START = "start";
+    static final String OK = "ok";
+    static final String ERROR = "error";
+
+    private static final String PREFIX = "fizeau-link";
+
+    /** In a namespace, this directory disappears with the last process, even if that is killed. */
+    private static final Path SHM_DIRECTORY = Path.of("/dev/shm");
+
+    private static final int MAX_REQUEST_BYTES = 64 << 10;
+    private static final int MAX_CONNECTIONS = 256;
+
+    private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
+    private final Link link;
+    private final ErrorHandler errors;
+    private final Path directory;
+    private final Path socket;
+    private final ServerSocketChannel server;
+
+    private LinkControlServer(
+            final Link link, final ErrorHandler errors, final Path directory, final ServerSocketChannel server) {
+        this.link = link;
+        this.errors = errors;
+        this.directory = directory;
+        this.socket = socket(directory);
+        this.server = server;
+    }
+
+    /**
+     * Starts a server, which the caller must close.
+     *
+     * @param link the link; the caller keeps ownership.
+     * @param errors receives asynchronous errors.
+     * @throws TransportException if the socket cannot be created.
+     */
+    public static LinkControlServer serve(final Link link, final ErrorHandler errors) {
+        try {
+            final Path directory = NetworkNamespace.isInside()
+                    ? Files.createTempDirectory(SHM_DIRECTORY, PREFIX)
+                    : Files.createTempDirectory(PREFIX);
+            final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+            server.bind(UnixDomainSocketAddress.of(socket(directory)));
+            final LinkControlServer control = new LinkControlServer(link, errors, directory, server);
+            HeartbeatInputStream.startDaemon("fizeau-link-control", control::accept);
+            return control;
+        } catch (final IOException | UnsupportedOperationException e) {
+            throw new TransportException(
+                    NextStep.FAIL_RUN, "cannot create the link control socket: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the socket path, which is the value of {@link #PROPERTY} for the processes of the run. */
+    public Path path() {
+        return socket;
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.close();
+            Files.deleteIfExists(socket);
+            Files.deleteIfExists(directory);
+        } catch (final IOException e) {
+            errors.onError(e);
+        }
+    }
+
+    private void accept() {
+        while (server.isOpen()) {
+            try {
+                final SocketChannel channel = server.accept();
+                if (!connectionPermits.tryAcquire()) {
+                    channel.close();
+                    continue;
+                }
+                // One thread per connection, so that a silent client does not block the others.
+                HeartbeatInputStream.startDaemon("fizeau-link-control", () -> serve(channel));
+            } catch (final ClosedChannelException e) {
+                return;
+            } catch (final IOException e) {
+                errors.onError(e);
+                return;
+            }
+        }
+    }
+
+    private void serve(final SocketChannel channel) {
+        try (channel;
+                BufferedReader in = LineLimitInputStream.reader(Channels.newInputStream(channel), MAX_REQUEST_BYTES)) {
+            final String request = in.readLine();
+            if (request != null && request.startsWith(START + ' ')) {
+                RemoteProcessProxy.serve(
+                        () -> link.start(LaunchRequest.parse(request.substring(START.length() + 1))), channel, in);
+            } else if (request != null) {
+                final String response = String.join("\n", handle(request)) + '\n';
+                Channels.newOutputStream(channel).write(response.getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (final IOException e) {
+            errors.onError(e);
+        } finally {
+            connectionPermits.release();
+        }
+    }
+
+    private List<String> handle(final String request) {
+        final List<String> lines = new ArrayList<>(List.of(OK));
+        try {
+            final String[] fields = request.split(" ", 2);
+            switch (fields[0]) {
+                case BIND -> lines.add(link.serverBindAddress());
+                case REACH -> lines.add(link.routeTo(Address.parse(fields[1])).text());
+                case APPLY -> link.apply(Impairment.parse(fields[1]));
+                case BLACKOUT -> {
+                    final Blackout blackout = link.blackout(Duration.ofMillis(Long.parseLong(fields[1])));
+                    lines.add(Long.toString(blackout.startNs()));
+                    lines.add(Long.toString(blackout.endNs()));
+                }
+                case NODES ->
+                    link.nodeAddresses(Integer.parseInt(fields[1]))
+                            .forEach(hosts -> lines.add(String.join(" ", hosts)));
+                case HOSTS -> lines.addAll(link.hosts());
+                case REPORT -> link.report().notes().forEach((name, text) -> lines.add(name + '=' + text));
+                default -> throw TransportException.badRequest("unknown link request: " + request);
+            }
+            return lines;
+        } catch (final TransportException e) {
+            return List.of(ERROR + ' ' + e.nextStep() + ' ' + e.getMessage());
+        } catch (final RuntimeException e) {
+            return List.of(ERROR + ' ' + NextStep.FAIL_RUN + " link request failed: '" + request + "': " + e);
+        }
+    }
+
+    private static Path socket(final Path directory) {
+        return directory.resolve("link");
+    }
+}

@@ -1,0 +1,197 @@
+package io.fizeau.transports.link.impair;
+
+import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The packets that a path holds: a queue in release order, and a separate list of packets held back for reordering. No
+ * queued packet is due after the end of any hold, so the queue is always FIFO.
+ */
+final class PacketDelayQueue {
+    /** Indicates that no packet is due. */
+    static final long NEVER = Long.MAX_VALUE;
+
+    private static final int MAX_HELD_BACK = 256;
+
+    private final int packetBytes;
+    private final UnsafeBuffer slab;
+    private final int[] lengths;
+    private final long[] offeredNs;
+    private final long[] dueNs;
+    private final boolean[] isDuplicated;
+    private final int[] freeSlots;
+    private final int[] queue;
+    private final int[] heldBack = new int[MAX_HELD_BACK];
+    private final int[] remainingDistance = new int[MAX_HELD_BACK];
+    private final long[] holdEndNs = new long[MAX_HELD_BACK];
+    private int freeCount;
+    private int queueHead;
+    private int queueSize;
+    private int heldBackCount;
+    private boolean isDuplicatePending;
+
+    private long passed;
+    private long duplicated;
+    private long reordered;
+    private long reorderTimeouts;
+    private long delayed;
+    private long intendedDelayNs;
+    private long delayErrorNs;
+    private long maxDelayErrorNs;
+
+    PacketDelayQueue(final PathLimits limits) {
+        packetBytes = limits.packetBytes();
+        slab = new UnsafeBuffer(ByteBuffer.allocateDirect(limits.packets() * packetBytes));
+        lengths = new int[limits.packets()];
+        offeredNs = new long[limits.packets()];
+        dueNs = new long[limits.packets()];
+        isDuplicated = new boolean[limits.packets()];
+        freeSlots = new int[limits.packets()];
+        queue = new int[limits.packets()];
+        for (int slot = limits.packets() - 1; slot >= 0; slot--) {
+            freeSlots[freeCount++] = slot;
+        }
+    }
+
+    boolean hasCapacityFor(final int length) {
+        return freeCount > 0 && length <= packetBytes;
+    }
+
+    boolean canHoldBack() {
+        return heldBackCount < MAX_HELD_BACK;
+    }
+
+    /** Allocates a slot. The caller writes the packet at {@link #offset}, then enqueues it or holds it back. */
+    int allocate(final int length, final long nowNs, final boolean duplicate) {
+        final int slot = freeSlots[--freeCount];
+        lengths[slot] = length;
+        offeredNs[slot] = nowNs;
+        isDuplicated[slot] = duplicate;
+        return slot;
+    }
+
+    UnsafeBuffer slab() {
+        return slab;
+    }
+
+    int offset(final int slot) {
+        return slot * packetBytes;
+    }
+
+    /**
+     * Appends a packet that is due no earlier than its predecessors, followed by the held-back packets whose reordering
+     * distance it completes.
+     */
+    void enqueue(final int slot, final long releaseNs) {
+        while (heldBackCount > 0 && holdEndNs[0] - releaseNs < 0) {
+            append(heldBack[0], holdEndNs[0]);
+            removeFirstHeldBack();
+            reorderTimeouts++;
+        }
+        append(slot, releaseNs);
+        for (int i = 0; i < heldBackCount; i++) {
+            remainingDistance[i]--;
+        }
+        while (heldBackCount > 0 && remainingDistance[0] == 0) {
+            append(heldBack[0], releaseNs);
+            removeFirstHeldBack();
+            reordered++;
+        }
+    }
+
+    /** Holds a packet back until the given number of packets has been enqueued or the hold expires. */
+    void holdBack(final int slot, final int distance, final long endNs) {
+        heldBack[heldBackCount] = slot;
+        remainingDistance[heldBackCount] = distance;
+        holdEndNs[heldBackCount] = endNs;
+        heldBackCount++;
+    }
+
+    long nextReleaseNs() {
+        if (queueSize > 0) {
+            return dueNs[queue[queueHead]];
+        }
+        return heldBackCount > 0 ? holdEndNs[0] : NEVER;
+    }
+
+    int poll(final long nowNs, final PacketSink sink) {
+        while (heldBackCount > 0 && holdEndNs[0] - nowNs <= 0) {
+            append(heldBack[0], holdEndNs[0]);
+            removeFirstHeldBack();
+            reorderTimeouts++;
+        }
+        int count = 0;
+        while (queueSize > 0) {
+            final int slot = queue[queueHead];
+            if (dueNs[slot] - nowNs > 0 || !sink.onPacket(slab, offset(slot), lengths[slot])) {
+                return count;
+            }
+            count++;
+            onReleased(slot, nowNs);
+        }
+        return count;
+    }
+
+    private void append(final int slot, final long releaseNs) {
+        dueNs[slot] = releaseNs;
+        queue[wrapIndex(queueHead + queueSize)] = slot;
+        queueSize++;
+    }
+
+    private void removeFirstHeldBack() {
+        heldBackCount--;
+        System.arraycopy(heldBack, 1, heldBack, 0, heldBackCount);
+        System.arraycopy(remainingDistance, 1, remainingDistance, 0, heldBackCount);
+        System.arraycopy(holdEndNs, 1, holdEndNs, 0, heldBackCount);
+    }
+
+    private void onReleased(final int slot, final long nowNs) {
+        passed++;
+        if (isDuplicatePending) {
+            duplicated++;
+            isDuplicatePending = false;
+        } else {
+            recordDelay(slot, nowNs);
+            isDuplicatePending = isDuplicated[slot];
+        }
+        if (!isDuplicatePending) {
+            queueHead = wrapIndex(queueHead + 1);
+            queueSize--;
+            freeSlots[freeCount++] = slot;
+        }
+    }
+
+    private void recordDelay(final int slot, final long nowNs) {
+        final long intendedNs = dueNs[slot] - offeredNs[slot];
+        final long errorNs = nowNs - dueNs[slot];
+        delayed += intendedNs > 0 ? 1 : 0;
+        intendedDelayNs += intendedNs;
+        delayErrorNs += errorNs;
+        maxDelayErrorNs = Math.max(maxDelayErrorNs, errorNs);
+    }
+
+    private int wrapIndex(final int position) {
+        return position < queue.length ? position : position - queue.length;
+    }
+
+    /** Combines this queue's counters with the given ones. */
+    PathCounts counts(final long seen, final DispositionCounts dispositions, final long corrupted) {
+        return new PathCounts(
+                seen,
+                passed,
+                dispositions.of(PacketDisposition.LOSS),
+                dispositions.of(PacketDisposition.DROP_LIST),
+                dispositions.of(PacketDisposition.BLACKOUT),
+                dispositions.of(PacketDisposition.QUEUE),
+                dispositions.of(PacketDisposition.OVERFLOW),
+                duplicated,
+                corrupted,
+                reordered,
+                reorderTimeouts,
+                delayed,
+                queueSize + heldBackCount - (isDuplicatePending ? 1 : 0), // packets not released at all yet
+                intendedDelayNs,
+                delayErrorNs,
+                maxDelayErrorNs);
+    }
+}

@@ -1,0 +1,14 @@
+package io.fizeau.transports.link.impair;
+
+import org.agrona.DirectBuffer;
+
+/** Receives the packets that are due. */
+@FunctionalInterface
+public interface PacketSink {
+    /**
+     * Receives a packet. The buffer is off-heap and valid only during the call.
+     *
+     * @return false to keep the packet at the head of the queue until the next poll.
+     */
+    boolean onPacket(DirectBuffer buffer, int offset, int length);
+}

@@ -1,0 +1,181 @@
+package io.fizeau.transports.link.impair;
+
+import io.fizeau.core.error.TransportException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the parameters of one direction, and defines their limits and defaults. */
+final class PathImpairmentParser {
+    private static final int MAX_REORDER_PPM = 500_000;
+    private static final long MAX_REORDER_DISTANCE = 64;
+    private static final int DEFAULT_REORDER_DISTANCE = 1;
+    private static final long MIN_HOLD_NS = 1_000;
+    private static final long DEFAULT_HOLD_NS = 10_000_000;
+    private static final long MAX_TIME_NS = 10_000_000_000L;
+    private static final long MIN_BURST_NS = 10_000;
+    private static final double MAX_BURST_PACKETS = 1_000_000;
+    private static final double MIN_TRANSITION = 1e-9;
+    private static final long MAX_INDEX = 1_000_000_000_000L;
+    private static final int MAX_ITEMS = 10_000;
+    private static final long MAX_BLACKOUT_NS = 3_600_000_000_000L;
+    private static final long MIN_RATE = 1_000;
+    private static final long MAX_RATE = 100_000_000_000L;
+    private static final long MIN_QUEUE_BYTES = 2 << 10;
+    private static final long DEFAULT_QUEUE_BYTES = 64 << 10;
+    private static final long MAX_QUEUE_BYTES = 256 << 20;
+
+    private final Map<String, ImpairmentParameter> parameters;
+
+    private PathImpairmentParser(final Map<String, ImpairmentParameter> parameters) {
+        this.parameters = parameters;
+    }
+
+    static PathImpairment parse(final Map<String, ImpairmentParameter> parameters) {
+        return new PathImpairmentParser(parameters).parse();
+    }
+
+    private PathImpairment parse() {
+        requireCompanion("burst", "loss");
+        requireCompanion("jitter", "delay");
+        requireCompanion("distance", "reorder");
+        requireCompanion("hold", "reorder");
+        requireCompanion("queue", "rate");
+        final long delayNs = orElse("delay", 0, q -> q.timeNs(0, MAX_TIME_NS));
+        final int reorderPpm = (int) orElse("reorder", 0, q -> q.ppm(MAX_REORDER_PPM));
+        final long reorderDistance =
+                orElse("distance", DEFAULT_REORDER_DISTANCE, q -> q.integer(1, MAX_REORDER_DISTANCE));
+        final long holdNs = orElse("hold", DEFAULT_HOLD_NS, q -> q.timeNs(MIN_HOLD_NS, MAX_TIME_NS));
+        final long rate = orElse("rate", 0, q -> q.bitsPerSecond(MIN_RATE, MAX_RATE));
+        final long queue = orElse("queue", DEFAULT_QUEUE_BYTES, q -> q.bytes(MIN_QUEUE_BYTES, MAX_QUEUE_BYTES));
+        return new PathImpairment(
+                loss(),
+                drops(),
+                blackouts(),
+                delayNs,
+                orElse("jitter", 0, q -> jitterNs(q, delayNs)),
+                reorderPpm,
+                reorderPpm == 0 ? 0 : (int) reorderDistance,
+                reorderPpm == 0 ? 0 : holdNs,
+                (int) orElse("duplicate", 0, q -> q.ppm(LossModel.MILLION)),
+                (int) orElse("corrupt", 0, q -> q.ppm(LossModel.MILLION)),
+                rate,
+                rate == 0 ? 0 : queue);
+    }
+
+    private static long jitterNs(final ImpairmentParameter jitter, final long delayNs) {
+        final long ns = jitter.timeNs(0, MAX_TIME_NS);
+        if (ns > delayNs) {
+            throw jitter.invalid("must be at most the delay, which is " + ImpairmentParameter.timeText(delayNs));
+        }
+        return ns;
+    }
+
+    private LossModel loss() {
+        final ImpairmentParameter loss = parameters.get("loss");
+        final ImpairmentParameter burst = parameters.get("burst");
+        final ImpairmentParameter gilbert = parameters.get("gilbert");
+        if (gilbert != null) {
+            if (loss != null) {
+                throw gilbert.invalid("conflicts with " + loss + ": specify only one");
+            }
+            return gilbert(gilbert);
+        }
+        final int ppm = loss == null ? 0 : loss.ppm(LossModel.MILLION);
+        if (burst == null) {
+            return ppm == 0 ? new LossModel.NoLoss() : new LossModel.BernoulliLoss(ppm);
+        }
+        return burst.isTime() ? timedBursts(ppm, burst) : bursts(ppm, burst);
+    }
+
+    private static LossModel gilbert(final ImpairmentParameter gilbert) {
+        final String[] parts = gilbert.value().split("/", -1);
+        if (parts.length != 2) {
+            throw gilbert.invalid("must be two probabilities, good to bad and bad to good, as 0.0025/0.25");
+        }
+        return new LossModel.GilbertLoss(
+                new ImpairmentParameter(gilbert.name(), parts[0]).decimal(MIN_TRANSITION, 1),
+                new ImpairmentParameter(gilbert.name(), parts[1]).decimal(MIN_TRANSITION, 1));
+    }
+
+    private static LossModel bursts(final int ppm, final ImpairmentParameter burst) {
+        final double packets = burst.decimal(1, MAX_BURST_PACKETS);
+        final int maxPpm = (int) (LossModel.MILLION * packets / (1 + packets));
+        if (ppm > maxPpm) {
+            throw burst.invalid("cannot produce a loss of " + ImpairmentParameter.percentText(ppm)
+                    + ": with one good packet between bursts it is at most " + ImpairmentParameter.percentText(maxPpm));
+        }
+        return ppm == 0 ? new LossModel.NoLoss() : new LossModel.BurstLoss(ppm, packets);
+    }
+
+    private static LossModel timedBursts(final int ppm, final ImpairmentParameter burst) {
+        final long burstNs = burst.timeNs(MIN_BURST_NS, MAX_TIME_NS);
+        if (ppm == LossModel.MILLION) {
+            throw burst.invalid("needs a loss under 100%");
+        }
+        return ppm == 0 ? new LossModel.NoLoss() : new LossModel.TimedBurstLoss(ppm, burstNs);
+    }
+
+    private List<Long> drops() {
+        final ImpairmentParameter drops = parameters.get("drops");
+        if (drops == null) {
+            return List.of();
+        }
+        final TreeSet<Long> indices = new TreeSet<>();
+        for (final String item : items(drops)) {
+            if (!indices.add(new ImpairmentParameter(drops.name(), item).integer(0, MAX_INDEX))) {
+                throw drops.invalid("has packet " + item + " twice");
+            }
+        }
+        return List.copyOf(indices);
+    }
+
+    private List<BlackoutWindow> blackouts() {
+        final ImpairmentParameter blackout = parameters.get("blackout");
+        if (blackout == null) {
+            return List.of();
+        }
+        final List<BlackoutWindow> windows = new ArrayList<>();
+        for (final String item : items(blackout)) {
+            final String[] parts = item.split("\\+", -1);
+            if (parts.length != 2) {
+                throw blackout.invalid("must be a start and a duration, such as 2s+300ms");
+            }
+            windows.add(new BlackoutWindow(
+                    new ImpairmentParameter(blackout.name(), parts[0]).timeNs(0, MAX_BLACKOUT_NS),
+                    new ImpairmentParameter(blackout.name(), parts[1]).timeNs(1, MAX_BLACKOUT_NS)));
+        }
+        windows.sort(Comparator.comparingLong(BlackoutWindow::fromNs));
+        for (int i = 1; i < windows.size(); i++) {
+            if (windows.get(i).fromNs() < windows.get(i - 1).untilNs()) {
+                throw blackout.invalid("has windows that overlap");
+            }
+        }
+        return windows;
+    }
+
+    private static String[] items(final ImpairmentParameter list) {
+        final String[] items = list.value().split(";", -1);
+        if (items.length > MAX_ITEMS) {
+            throw TransportException.badRequest(
+                    list.name() + " has " + items.length + " items; the limit is " + MAX_ITEMS);
+        }
+        return items;
+    }
+
+    private void requireCompanion(final String name, final String companion) {
+        final ImpairmentParameter parameter = parameters.get(name);
+        if (parameter != null && !parameters.containsKey(companion)) {
+            throw parameter.invalid("requires " + companion + " in the same direction");
+        }
+    }
+
+    private long orElse(final String name, final long defaultValue, final ToLongFunction<ImpairmentParameter> parser) {
+        final @Nullable ImpairmentParameter parameter = parameters.get(name);
+        return parameter == null ? defaultValue : parser.applyAsLong(parameter);
+    }
+}

@@ -1,0 +1,189 @@
+package io.fizeau.transports.link.namespace;
+
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.core.transport.Availability;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts commands in a new network namespace that has only the loopback device. An unprivileged user also gets a new
+ * user namespace. Thread-safe.
+ *
+ * <p>Nothing outlives the parent process, even if that is killed: {@code setpriv --pdeathsig KILL} kills
+ * {@code unshare}, {@code unshare --kill-child} kills the command, and the command is PID 1 of a PID namespace, so the
+ * kernel kills its descendants. The network namespace, its devices and its private {@code /dev/shm} disappear with the
+ * last process.
+ */
+public final class NetworkNamespace {
+    /**
+     * Environment variable with the ID of the host's network namespace, which a child process compares with its own.
+     */
+    static final String HOST_NAMESPACE_ENV = "FIZEAU_NETWORK_OUTSIDE";
+
+    private static final Path SELF_NAMESPACE_PATH = Path.of("/proc/self/ns/net");
+    private static final Path PROC_STATUS_PATH = Path.of("/proc/self/status");
+    private static final int CAP_NET_ADMIN = 12;
+    private static final int CAP_SYS_ADMIN = 21;
+    /**
+     * Mounts private directories for files named after PIDs, which restart in the new PID namespace. Otherwise Aeron
+     * media drivers inside and outside would consider each other dead, and the JVMs' hsperfdata files would collide.
+     */
+    private static final String SETUP_SCRIPT = "mount -t tmpfs -o mode=1777 fizeau /dev/shm"
+            + " && { perf=/tmp/hsperfdata_$(id -un); [ -d \"$perf\" ]"
+            + " && mount -t tmpfs -o mode=755 fizeau \"$perf\"; } 2>/dev/null; ip link set lo up && exec \"$@\"";
+
+    private NetworkNamespace() {}
+
+    /** Probes whether a namespace can be created. If not, the result has the reason and a remedy. */
+    public static Availability availability() {
+        for (final String program : List.of("setpriv", "unshare", "ip")) {
+            if (SystemCommand.find(program).isEmpty()) {
+                return Availability.unavailable(program + " is not installed: apt-get install "
+                        + (program.equals("ip") ? "iproute2" : "util-linux"));
+            }
+        }
+        return probe(List.of("true"), "")
+                .map(error -> Availability.unavailable(describeFailure(error)))
+                .orElse(Availability.available());
+    }
+
+    /**
+     * Runs a command in a temporary namespace.
+     *
+     * @param input the command's stdin content.
+     * @return the error message, or empty on success.
+     */
+    public static Optional<String> probe(final List<String> command, final String input) {
+        try {
+            final SystemCommandResult result = SystemCommand.run(wrapWithUnshare(command), input);
+            return result.isSuccess() ? Optional.empty() : Optional.of(result.errorMessage());
+        } catch (final TransportException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns whether this process runs in a namespace created by {@link #start}. */
+    public static boolean isInside() {
+        final String hostNamespace = System.getenv(HOST_NAMESPACE_ENV);
+        return hostNamespace != null && !hostNamespace.isEmpty() && !hostNamespace.equals(currentNamespaceId());
+    }
+
+    /**
+     * Guards an operation that reconfigures the network.
+     *
+     * @param operation the operation's name, for the error message.
+     * @throws TransportException if this process is not in a namespace created by {@link #start}.
+     */
+    public static void requireInside(final String operation) {
+        if (!isInside()) {
+            throw TransportException.badRequest(
+                    operation + " requires a dedicated network namespace, but this process is not running in one");
+        }
+    }
+
+    /**
+     * Starts a command in a new namespace.
+     *
+     * @param builder the process builder; its command and environment are modified.
+     * @return the process. Use {@link #terminate} for a graceful shutdown; killing it immediately kills everything in the
+     *     namespace.
+     * @throws TransportException if the process cannot be started.
+     */
+    public static Process start(final ProcessBuilder builder) {
+        final Map<String, String> environment = builder.environment();
+        environment.put(HOST_NAMESPACE_ENV, currentNamespaceId());
+        builder.command(wrapWithUnshare(builder.command()));
+        final CompletableFuture<Process> started = new CompletableFuture<>();
+        // The parent-death signal fires when the starting thread exits, so that thread must outlive the process.
+        final Thread parentThread = new Thread(() -> startAndWait(builder, started), "fizeau-namespace");
+        parentThread.setDaemon(true);
+        parentThread.start();
+        try {
+            return started.join();
+        } catch (final CompletionException e) {
+            throw new TransportException(NextStep.FAIL_RUN, "cannot start a network namespace: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Sends SIGTERM to the command in a namespace, and kills it if it has not exited within the timeout.
+     *
+     * @param process a process returned by {@link #start}.
+     */
+    public static void terminate(final Process process, final Duration timeout) {
+        // unshare blocks signals, so signal its only child, the command.
+        process.children().forEach(ProcessHandle::destroy);
+        try {
+            if (process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        process.destroyForcibly();
+    }
+
+    private static void startAndWait(final ProcessBuilder builder, final CompletableFuture<Process> started) {
+        try {
+            final Process process = builder.start();
+            started.complete(process);
+            process.waitFor();
+        } catch (final IOException e) {
+            started.completeExceptionally(e);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static List<String> wrapWithUnshare(final List<String> command) {
+        final List<String> commandLine = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL", "unshare"));
+        if (!hasAdminCapabilities()) {
+            commandLine.addAll(List.of("--user", "--map-root-user"));
+        }
+        commandLine.addAll(
+                List.of("--net", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-c", SETUP_SCRIPT, "sh"));
+        commandLine.addAll(command);
+        return commandLine;
+    }
+
+    /** Returns whether this process has CAP_SYS_ADMIN and CAP_NET_ADMIN. */
+    public static boolean hasAdminCapabilities() {
+        try (var lines = Files.lines(PROC_STATUS_PATH)) {
+            final long capabilities = lines.filter(line -> line.startsWith("CapEff:"))
+                    .mapToLong(line -> Long.parseUnsignedLong(line.substring(7).strip(), 16))
+                    .findFirst()
+                    .orElse(0);
+            return (capabilities >>> CAP_SYS_ADMIN & capabilities >>> CAP_NET_ADMIN & 1) != 0;
+        } catch (final IOException | NumberFormatException e) {
+            return false;
+        }
+    }
+
+    private static String currentNamespaceId() {
+        try {
+            return Files.readSymbolicLink(SELF_NAMESPACE_PATH).toString();
+        } catch (final IOException | UnsupportedOperationException e) {
+            return "";
+        }
+    }
+
+    private static String describeFailure(final String error) {
+        if (error.startsWith("unshare:") && !hasAdminCapabilities()) {
+            return "user namespaces are disabled (" + error
+                    + "): run as root, or sysctl -w user.max_user_namespaces=10000 kernel.unprivileged_userns_clone=1"
+                    + " kernel.apparmor_restrict_unprivileged_userns=0";
+        }
+        return "cannot create a network namespace (" + error
+                + "): run as root, in a container with --privileged or --cap-add=SYS_ADMIN,NET_ADMIN";
+    }
+}

@@ -1,0 +1,117 @@
+package io.fizeau.transports.link.namespace;
+
+import io.fizeau.transports.link.impair.ImpairedPath;
+import io.fizeau.transports.link.impair.PacketSink;
+import io.fizeau.transports.link.relay.LinkPaths;
+import io.fizeau.transports.link.relay.PacketForwarder;
+import java.nio.ByteBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads packets from the TUN device, passes them through the impaired paths and writes them back at their release time.
+ * Confined to the relay thread.
+ */
+final class TunForwarder implements PacketForwarder, PacketSink {
+    private static final int PACKET_BYTES = 2048;
+    /** Max packets read between two checks for releasable packets. */
+    private static final int BATCH_SIZE = 16;
+    /** Spin time after the last packet and before the next release; roughly the cost of a sleep and wake-up. */
+    private static final long SPIN_NS = 20_000;
+    /** Bounds the latency of requests from other threads. */
+    private static final long MAX_WAIT_NS = 5_000_000;
+
+    private final TunDevice device;
+    private final UnsafeBuffer packet = new UnsafeBuffer(ByteBuffer.allocateDirect(PACKET_BYTES));
+    private long readCount;
+    private long foreignCount;
+    private long writeFailureCount;
+    private long lastWorkNs = System.nanoTime();
+
+    TunForwarder(final TunDevice device) {
+        this.device = device;
+    }
+
+    @Override
+    public void onStart() {
+        TunDevice.minimizeTimerSlack();
+    }
+
+    @Override
+    public int forward(final LinkPaths paths) {
+        int workCount = release(paths, System.nanoTime());
+        for (int i = 0; i < BATCH_SIZE; i++) {
+            final int length = device.read(packet.addressOffset(), PACKET_BYTES);
+            if (length == TunDevice.NO_PACKET) {
+                break;
+            }
+            readCount++;
+            workCount++;
+            final @Nullable ImpairedPath path = AddressReflector.path(packet, length, paths);
+            if (path == null) {
+                foreignCount++;
+                continue;
+            }
+            AddressReflector.reflect(packet);
+            final long nowNs = System.nanoTime();
+            path.offer(nowNs, packet, 0, length);
+            if (path.nextReleaseNs() - nowNs <= 0) {
+                path.poll(nowNs, this);
+            }
+        }
+        return workCount;
+    }
+
+    @Override
+    public boolean onPacket(final DirectBuffer buffer, final int offset, final int length) {
+        if (!device.write(buffer.addressOffset() + offset, length)) {
+            writeFailureCount++;
+        }
+        return true;
+    }
+
+    @Override
+    public void idle(final int workCount, final LinkPaths paths) {
+        final long nowNs = System.nanoTime();
+        if (workCount > 0) {
+            lastWorkNs = nowNs;
+            return;
+        }
+        final long dueNs = paths.nextReleaseNs(nowNs);
+        final long untilDueNs = dueNs == Long.MAX_VALUE ? MAX_WAIT_NS : dueNs - nowNs;
+        if (untilDueNs < SPIN_NS || nowNs - lastWorkNs < SPIN_NS) {
+            Thread.onSpinWait();
+        } else {
+            device.await(Math.min(MAX_WAIT_NS, untilDueNs - SPIN_NS / 2));
+        }
+    }
+
+    @Override
+    public void onClose() {
+        device.close();
+    }
+
+    /** Returns the total number of packets read. */
+    long readCount() {
+        return readCount;
+    }
+
+    /** Returns the number of packets read that belong to no path of the link. */
+    long foreignCount() {
+        return foreignCount;
+    }
+
+    /** Returns the number of packets that could not be written back to the device. */
+    long writeFailureCount() {
+        return writeFailureCount;
+    }
+
+    private int release(final LinkPaths paths, final long nowNs) {
+        int released = paths.toServer().poll(nowNs, this) + paths.toClient().poll(nowNs, this);
+        for (int i = 0; i < paths.between().size(); i++) {
+            released += paths.between().get(i).poll(nowNs, this);
+        }
+        return released;
+    }
+}

@@ -1,0 +1,112 @@
+package io.fizeau.transports.link.relay;
+
+import io.fizeau.transports.link.impair.ImpairedPath;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PathImpairment;
+import io.fizeau.transports.link.impair.PathLimits;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All impaired paths of a link. The paths are confined to the relay thread.
+ *
+ * @param impairment the impairment that they apply.
+ * @param toServer the client-to-server path.
+ * @param toClient the server-to-client path.
+ * @param nodeCount the number of cluster nodes that also use the link.
+ * @param between one path for each ordered pair of nodes.
+ */
+public record LinkPaths(
+        Impairment impairment,
+        ImpairedPath toServer,
+        ImpairedPath toClient,
+        int nodeCount,
+        List<ImpairedPath> between) {
+    private static final int PACKET_BYTES = 2048;
+    private static final int MIN_CAPACITY_PACKETS = 8192;
+    private static final int MAX_CAPACITY_PACKETS = 1 << 15;
+    private static final long PACKETS_PER_SECOND = 100_000;
+    private static final long NS_PER_SECOND = 1_000_000_000L;
+    private static final int SMALL_PACKET_BYTES = 64;
+    private static final int INTER_NODE_CAPACITY_PACKETS = 2048;
+
+    /** Copies the list. */
+    public LinkPaths {
+        between = List.copyOf(between);
+    }
+
+    /**
+     * Creates paths with enough capacity for a fast sender.
+     *
+     * @param protectedBytes the number of leading bytes of a packet that are never corrupted.
+     * @param framingBytes the per-packet overhead on the wire.
+     */
+    public static LinkPaths of(final Impairment impairment, final int protectedBytes, final int framingBytes) {
+        return new LinkPaths(
+                impairment,
+                path(impairment, LinkDirection.TO_SERVER, protectedBytes, framingBytes),
+                path(impairment, LinkDirection.TO_CLIENT, protectedBytes, framingBytes),
+                0,
+                List.of());
+    }
+
+    /** Returns a copy with new paths between the given number of cluster nodes. */
+    public LinkPaths withNodes(final int count, final int protectedBytes, final int framingBytes) {
+        final PathLimits limits =
+                new PathLimits(INTER_NODE_CAPACITY_PACKETS, PACKET_BYTES, protectedBytes, framingBytes);
+        final List<ImpairedPath> paths = new ArrayList<>();
+        for (int from = 0; from < count; from++) {
+            for (int to = 0; to < count; to++) {
+                if (from != to) {
+                    paths.add(impairment.newPath(from, to, limits));
+                }
+            }
+        }
+        return new LinkPaths(impairment, toServer, toClient, count, paths);
+    }
+
+    /** Returns the path from one node to another, or null if there is no such pair. */
+    public @Nullable ImpairedPath between(final int from, final int to) {
+        return from < 0 || from >= nodeCount || to < 0 || to >= nodeCount || from == to
+                ? null
+                : between.get(from * (nodeCount - 1) + (to < from ? to : to - 1));
+    }
+
+    /** Returns the path of a direction. */
+    public ImpairedPath path(final LinkDirection direction) {
+        return direction == LinkDirection.TO_SERVER ? toServer : toClient;
+    }
+
+    /** Returns the earliest release time across all paths. */
+    public long nextReleaseNs(final long nowNs) {
+        long next = earliest(nowNs, toServer.nextReleaseNs(), toClient.nextReleaseNs());
+        for (int i = 0; i < between.size(); i++) {
+            next = earliest(nowNs, next, between.get(i).nextReleaseNs());
+        }
+        return next;
+    }
+
+    private static long earliest(final long nowNs, final long firstNs, final long secondNs) {
+        if (firstNs == Long.MAX_VALUE || secondNs == Long.MAX_VALUE) {
+            return Math.min(firstNs, secondNs);
+        }
+        return firstNs - nowNs < secondNs - nowNs ? firstNs : secondNs;
+    }
+
+    private static ImpairedPath path(
+            final Impairment impairment,
+            final LinkDirection direction,
+            final int protectedBytes,
+            final int framingBytes) {
+        final PathImpairment pathImpairment = impairment.direction(direction);
+        final long maxDelayNs = pathImpairment.delayNs() + pathImpairment.jitterNs() + pathImpairment.reorderHoldNs();
+        final long queuedPackets = pathImpairment.queueBytes() / SMALL_PACKET_BYTES;
+        final long capacity = MIN_CAPACITY_PACKETS + maxDelayNs * PACKETS_PER_SECOND / NS_PER_SECOND + queuedPackets;
+        return impairment.newPath(
+                direction,
+                new PathLimits(
+                        (int) Math.min(MAX_CAPACITY_PACKETS, capacity), PACKET_BYTES, protectedBytes, framingBytes));
+    }
+}

@@ -1,0 +1,289 @@
+package io.fizeau.transports.link.relay;
+
+import io.fizeau.core.error.NextStep;
+import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.impair.ImpairedPath;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PacketSink;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives datagrams from both sides, passes them through the impaired paths and sends them at their release time.
+ * Confined to the relay thread.
+ */
+final class ProxyForwarder implements PacketForwarder {
+    /** Length of the session ID that prefixes each packet inside the paths. */
+    static final int SESSION_ID_BYTES = 4;
+
+    private static final int MAX_DATAGRAM_BYTES = 65_536;
+    private static final int BATCH_SIZE = 16;
+    private static final int MAX_SESSIONS = 1024;
+    /** Spin time after the last packet. */
+    private static final long SPIN_NS = 50_000;
+    /** Spin time before a release, because a parked thread can wake up this late. */
+    private static final long WAKEUP_LATENCY_NS = 150_000;
+    /** Selector timeouts have millisecond granularity, which is too coarse for shorter waits. */
+    private static final long MIN_SELECT_WAIT_NS = 2_000_000;
+
+    private static final long MAX_WAIT_MS = 5;
+    private static final long NS_PER_MS = 1_000_000;
+
+    private final Selector selector;
+    private final ByteBuffer packet = ByteBuffer.allocateDirect(SESSION_ID_BYTES + MAX_DATAGRAM_BYTES);
+    private final UnsafeBuffer packetView = new UnsafeBuffer(packet);
+    private final List<Frontend> frontends = new ArrayList<>();
+    private final List<Session> sessions = new ArrayList<>();
+    private final Map<SocketAddress, Session> sessionsByClient = new HashMap<>();
+    /** Preallocated to keep the hot path allocation-free. */
+    private final PacketSink toServer = (buffer, offset, length) -> send(buffer, offset, length, true);
+
+    private final PacketSink toClient = (buffer, offset, length) -> send(buffer, offset, length, false);
+    private long unreachableCount;
+    private long lastWorkNs = System.nanoTime();
+    private SocketAddress lastClient = new InetSocketAddress(0);
+    private @Nullable Session lastSession;
+
+    /** The proxy socket that the clients of one server send to. */
+    private record Frontend(DatagramChannel channel, InetSocketAddress server) {}
+
+    ProxyForwarder(final Selector selector) {
+        this.selector = selector;
+    }
+
+    /** Opens a frontend socket for a server and returns its address. */
+    InetSocketAddress addFrontend(final InetSocketAddress server) throws IOException {
+        final DatagramChannel channel = Session.openChannel(server.getAddress(), selector);
+        frontends.add(new Frontend(channel, server));
+        return (InetSocketAddress) channel.getLocalAddress();
+    }
+
+    /** Closes all frontends and sessions. */
+    void reset() throws IOException {
+        for (final Frontend frontend : frontends) {
+            frontend.channel.close();
+        }
+        for (final Session session : sessions) {
+            session.upstream().close();
+        }
+        frontends.clear();
+        sessions.clear();
+        sessionsByClient.clear();
+        lastSession = null;
+        unreachableCount = 0;
+        selector.selectNow();
+    }
+
+    /** Returns the local ports of all sockets. */
+    List<Integer> ports() throws IOException {
+        final List<Integer> ports = new ArrayList<>();
+        for (final Frontend frontend : frontends) {
+            ports.add(((InetSocketAddress) frontend.channel.getLocalAddress()).getPort());
+        }
+        for (final Session session : sessions) {
+            ports.add(((InetSocketAddress) session.upstream().getLocalAddress()).getPort());
+        }
+        return ports;
+    }
+
+    /** Returns the number of ICMP port unreachable errors. */
+    long unreachableCount() {
+        return unreachableCount;
+    }
+
+    @Override
+    public int forward(final LinkPaths paths) {
+        try {
+            int workCount = release(paths, System.nanoTime());
+            for (int i = 0; i < frontends.size(); i++) {
+                workCount += receiveFromClients(frontends.get(i), paths);
+            }
+            for (int i = 0; i < sessions.size(); i++) {
+                workCount += receiveFromServer(sessions.get(i), paths);
+            }
+            return workCount;
+        } catch (final IOException e) {
+            throw new TransportException(NextStep.FAIL_RUN, "proxy socket error: " + e, e);
+        }
+    }
+
+    @Override
+    public void idle(final int workCount, final LinkPaths paths) {
+        final long nowNs = System.nanoTime();
+        if (workCount > 0) {
+            lastWorkNs = nowNs;
+            return;
+        }
+        final long dueNs = paths.nextReleaseNs(nowNs);
+        final long untilDueNs = dueNs == Long.MAX_VALUE ? Long.MAX_VALUE : dueNs - nowNs;
+        if (untilDueNs < WAKEUP_LATENCY_NS || nowNs - lastWorkNs < SPIN_NS) {
+            Thread.onSpinWait();
+        } else if (untilDueNs < MIN_SELECT_WAIT_NS) {
+            LockSupport.parkNanos(Math.min(SPIN_NS, untilDueNs - WAKEUP_LATENCY_NS));
+        } else {
+            select(Math.min(MAX_WAIT_MS, untilDueNs / NS_PER_MS - 1));
+        }
+    }
+
+    @Override
+    public void onClose() {
+        try {
+            reset();
+            selector.close();
+        } catch (final IOException e) {
+            throw new TransportException(NextStep.FAIL_RUN, "failed to close the proxy: " + e, e);
+        }
+    }
+
+    private void select(final long timeoutMs) {
+        try {
+            selector.select(Math.max(1, timeoutMs));
+            selector.selectedKeys().clear();
+        } catch (final IOException e) {
+            throw new TransportException(NextStep.FAIL_RUN, "proxy select failed: " + e, e);
+        }
+    }
+
+    private int receiveFromClients(final Frontend frontend, final LinkPaths paths) throws IOException {
+        int count = 0;
+        while (count < BATCH_SIZE) {
+            packet.clear().position(SESSION_ID_BYTES);
+            final SocketAddress client = frontend.channel.receive(packet);
+            if (client == null) {
+                break;
+            }
+            count++;
+            offer(session(client, frontend), paths, LinkDirection.TO_SERVER);
+        }
+        return count;
+    }
+
+    private int receiveFromServer(final Session session, final LinkPaths paths) throws IOException {
+        int count = 0;
+        while (count < BATCH_SIZE) {
+            packet.clear().position(SESSION_ID_BYTES);
+            if (!receive(session)) {
+                break;
+            }
+            count++;
+            offer(session, paths, LinkDirection.TO_CLIENT);
+        }
+        return count;
+    }
+
+    private boolean receive(final Session session) throws IOException {
+        try {
+            return session.upstream().receive(packet) != null;
+        } catch (final PortUnreachableException e) {
+            // The server is not listening. The datagram is lost, as on a real network.
+            unreachableCount++;
+            return false;
+        }
+    }
+
+    private void offer(final Session session, final LinkPaths paths, final LinkDirection direction) {
+        packet.putInt(0, session.id());
+        final ImpairedPath path = paths.path(direction);
+        final long nowNs = System.nanoTime();
+        path.offer(nowNs, packetView, 0, packet.position());
+        if (path.nextReleaseNs() - nowNs <= 0) {
+            release(paths, nowNs);
+        }
+    }
+
+    private Session session(final SocketAddress client, final Frontend frontend) throws IOException {
+        if (client == lastClient && lastSession != null) {
+            return lastSession;
+        }
+        Session session = sessionsByClient.get(client);
+        if (session == null) {
+            if (sessions.size() == MAX_SESSIONS) {
+                throw new IOException("more than " + MAX_SESSIONS + " clients");
+            }
+            session = Session.open(sessions.size(), client, frontend.channel, frontend.server, selector);
+            sessions.add(session);
+            sessionsByClient.put(client, session);
+        }
+        lastClient = client;
+        lastSession = session;
+        return session;
+    }
+
+    private int release(final LinkPaths paths, final long nowNs) {
+        return paths.toServer().poll(nowNs, toServer) + paths.toClient().poll(nowNs, toClient);
+    }
+
+    private boolean send(final DirectBuffer buffer, final int offset, final int length, final boolean isToServer) {
+        final ByteBuffer bytes = Objects.requireNonNull(buffer.byteBuffer());
+        bytes.limit(offset + length).position(offset + SESSION_ID_BYTES);
+        final Session session = sessions.get(bytes.getInt(offset));
+        try {
+            final int sent = isToServer
+                    ? session.upstream().write(bytes)
+                    : session.frontend().send(bytes, session.client());
+            return sent > 0 || length == SESSION_ID_BYTES;
+        } catch (final PortUnreachableException e) {
+            unreachableCount++;
+            return true;
+        } catch (final IOException e) {
+            throw new TransportException(NextStep.FAIL_RUN, "proxy socket error: " + e, e);
+        }
+    }
+
+    /**
+     * The proxy's state for one client. Confined to the relay thread.
+     *
+     * @param id the session ID that prefixes its packets.
+     * @param client the client's address.
+     * @param frontend the client-facing socket.
+     * @param upstream the socket connected to the server.
+     */
+    private record Session(int id, SocketAddress client, DatagramChannel frontend, DatagramChannel upstream) {
+        private static final int BUFFER_BYTES = 4 << 20;
+
+        static Session open(
+                final int id,
+                final SocketAddress client,
+                final DatagramChannel frontend,
+                final InetSocketAddress server,
+                final Selector selector)
+                throws IOException {
+            final DatagramChannel upstream = openChannel(server.getAddress(), selector);
+            upstream.connect(server);
+            return new Session(id, client, frontend, upstream);
+        }
+
+        /** Opens a non-blocking channel on an ephemeral port, with large socket buffers. */
+        static DatagramChannel openChannel(final InetAddress host, final Selector selector) throws IOException {
+            final DatagramChannel channel = DatagramChannel.open();
+            try {
+                channel.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
+                channel.setOption(StandardSocketOptions.SO_SNDBUF, BUFFER_BYTES);
+                channel.bind(new InetSocketAddress(host, 0));
+                channel.configureBlocking(false);
+                channel.register(selector, SelectionKey.OP_READ);
+                return channel;
+            } catch (final IOException | RuntimeException e) {
+                channel.close();
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.fizeau.transports.nio;
+
+import io.fizeau.core.settings.Option;
+
+/** The way an NIO node waits for input. */
+public enum NioWaitStrategy {
+    /**
+     * Spins on non-blocking reads and selects only occasionally, which gives the lowest latency. Falls back to
+     * selecting on each poll if there are more than a few connections.
+     */
+    READ,
+    /** Spins on {@code selectNow}. */
+    SELECT_NOW,
+    /** Blocks in {@code select}. */
+    SELECT;
+
+    /** The max number of connections read without the selector. A select costs about as much as two reads. */
+    static final int MAX_DIRECT_READ_CONNECTIONS = 2;
+
+    /** The option for transports that support all strategies. */
+    public static final Option<NioWaitStrategy> OPTION = Option.choice(
+            "wait",
+            NioWaitStrategy.class,
+            READ,
+            "spin on read (on selectNow above " + MAX_DIRECT_READ_CONNECTIONS
+                    + " connections), spin on selectNow, or block in select");
+}

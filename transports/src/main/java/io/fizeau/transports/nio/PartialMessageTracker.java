@@ -1,0 +1,36 @@
+package io.fizeau.transports.nio;
+
+import io.fizeau.transports.socket.MessageProgress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The connections with a partially received message. Confined to the polling thread. */
+final class PartialMessageTracker {
+    private final List<NioConnection> connections = new ArrayList<>();
+    private final long checkIntervalNs;
+    private long lastCheckNs = System.nanoTime();
+    private volatile boolean hasClosed; // set by any thread
+
+    PartialMessageTracker(final long timeoutNs) {
+        this.checkIntervalNs = MessageProgress.checkIntervalNs(timeoutNs);
+    }
+
+    void add(final NioConnection connection) {
+        connections.add(connection);
+    }
+
+    /** Requests a sweep, so that this list does not retain buffers that have left the budget. Thread-safe. */
+    void onClosed() {
+        hasClosed = true;
+    }
+
+    /** Closes stalled connections and removes those whose message is complete. */
+    void expire(final long nowNs) {
+        if (connections.isEmpty() || (!hasClosed && nowNs - lastCheckNs < checkIntervalNs)) {
+            return;
+        }
+        hasClosed = false;
+        lastCheckNs = nowNs;
+        connections.removeIf(connection -> connection.checkMessageTimeout(nowNs));
+    }
+}

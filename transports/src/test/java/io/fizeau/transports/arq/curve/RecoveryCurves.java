@@ -1,0 +1,149 @@
+package io.fizeau.transports.arq.curve;
+
+import io.fizeau.core.random.SplitMix64;
+import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
+import io.fizeau.transports.arq.curve.Curve.CurveColumn;
+import io.fizeau.transports.arq.curve.Curve.CurveColumnKind;
+import io.fizeau.transports.arq.nak.FecOptions;
+import io.fizeau.transports.arq.nak.ForwardErrorCorrection;
+import io.fizeau.transports.arq.nak.NakTransport.NakBased;
+import io.fizeau.transports.arq.selective.CongestionAlgorithm;
+import io.fizeau.transports.arq.selective.SelectiveOptions;
+import io.fizeau.transports.arq.selective.SelectiveRepeat;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.theory.LossFormulas;
+import io.fizeau.transports.link.theory.RecoveryLatency;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Loss recovery latency with a 20 ms RTT, one message every 0.5 ms and no rate limit. */
+final class RecoveryCurves {
+    static final double RTT_NS = 20e6;
+    static final long SEND_INTERVAL_NS = 500_000;
+    static final int MESSAGES = 20_000;
+    static final double GRANULARITY_NS = 1e6;
+    private static final double NS_PER_MS = 1e6;
+    private static final long INITIAL_SEQUENCE = 1L << 32;
+    private static final int DATAGRAM_BYTES = 1_200;
+    private static final int WINDOW = 1_024;
+    private static final int BLOCK = 8;
+
+    private RecoveryCurves() {}
+
+    static ReliabilityProtocolFactory selective() {
+        return new SelectiveRepeat(new SelectiveOptions(
+                CongestionAlgorithm.FIXED,
+                false,
+                8,
+                TimeUnit.MICROSECONDS.toNanos(250),
+                TimeUnit.MILLISECONDS.toNanos(1),
+                0));
+    }
+
+    static ReliabilityProtocolFactory fec(final int repairs) {
+        // A block fills in 4 ms; no NAK is sent before it arrives.
+        return new ForwardErrorCorrection(FecOptions.defaults().withBlocks(BLOCK, repairs, 10_000_000));
+    }
+
+    static SimulatedFlow flow(final SimulatedNetwork network, final ReliabilityProtocolFactory kind) {
+        return network.connect(
+                kind,
+                new ProtocolSettings(
+                        DATAGRAM_BYTES, DATAGRAM_BYTES, WINDOW, false, false, INITIAL_SEQUENCE, INITIAL_SEQUENCE, (long)
+                                RTT_NS));
+    }
+
+    static SimulatedNetwork network(final double p) {
+        return new SimulatedNetwork(
+                Impairment.parse(String.format(
+                        Locale.ROOT,
+                        "up.loss=%.4f%%:delay=10ms:seed=%d",
+                        p * 100,
+                        SplitMix64.mix(Math.round(p * 1e6)) & Long.MAX_VALUE)),
+                0);
+    }
+
+    private static SegmentLog run(final ReliabilityProtocolFactory kind, final double p) {
+        final SimulatedNetwork network = network(p);
+        final SimulatedFlow flow = flow(network, kind);
+        flow.send(MESSAGES, SEND_INTERVAL_NS);
+        network.runUntil(() -> flow.delivered() == MESSAGES);
+        return flow.log();
+    }
+
+    private static double meanMs(final ReliabilityProtocolFactory kind, final double p) {
+        return Arrays.stream(run(kind, p).recoveryLatenciesNs(MESSAGES))
+                        .average()
+                        .orElseThrow()
+                / NS_PER_MS;
+    }
+
+    static Curve latency() {
+        final Curve curve = Curve.of(
+                "recovery",
+                "A lost piece: from its first sending to its arrival (RTT 20 ms, gap 0.5 ms)",
+                "mean, ms",
+                50,
+                2,
+                new CurveColumn("SACK: 1.5 RTT + 3 gaps", CurveColumnKind.MODEL),
+                new CurveColumn("measured selective", CurveColumnKind.MEASURED),
+                new CurveColumn("NAK: 1.5 RTT + gap", CurveColumnKind.MODEL),
+                new CurveColumn("measured nak", CurveColumnKind.MEASURED),
+                new CurveColumn("RTO + RTT/2", CurveColumnKind.MODEL),
+                new CurveColumn("measured go-back-n", CurveColumnKind.MEASURED),
+                new CurveColumn("measured fec m = 2", CurveColumnKind.MEASURED));
+        final double sackMs = RecoveryLatency.sackNs(RTT_NS, SEND_INTERVAL_NS, GRANULARITY_NS) / NS_PER_MS;
+        final double nakMs = RecoveryLatency.nakNs(RTT_NS, SEND_INTERVAL_NS, 0) / NS_PER_MS;
+        final double timeoutNs = RecoveryLatency.retransmissionTimeoutNs(RTT_NS, 0, GRANULARITY_NS, 0);
+        final double timerMs = RecoveryLatency.tailNs(RTT_NS, timeoutNs) / NS_PER_MS;
+        for (final double p : EfficiencyCurves.LOSSES) {
+            curve.add(
+                    p,
+                    sackMs,
+                    meanMs(selective(), p),
+                    nakMs,
+                    meanMs(NakBased.withDefaults(), p),
+                    timerMs,
+                    meanMs(GoBackN.withDefaults(), p),
+                    meanMs(fec(2), p));
+        }
+        return curve;
+    }
+
+    static Curve residual() {
+        final Curve curve = Curve.of(
+                        "fec-residual",
+                        "What redundancy leaves lost, k = 8",
+                        "share of pieces that had to be asked for",
+                        1,
+                        6,
+                        new CurveColumn("p: without a code", CurveColumnKind.MODEL),
+                        new CurveColumn("m = 1", CurveColumnKind.MODEL),
+                        new CurveColumn("measured m = 1", CurveColumnKind.MEASURED),
+                        new CurveColumn("m = 2", CurveColumnKind.MODEL),
+                        new CurveColumn("measured m = 2", CurveColumnKind.MEASURED))
+                .logarithmic(4);
+        for (final double p : EfficiencyCurves.LOSSES) {
+            curve.add(
+                    p,
+                    p,
+                    LossFormulas.fecResidual(BLOCK + 1, 1, p),
+                    nakedFraction(1, p),
+                    LossFormulas.fecResidual(BLOCK + 2, 2, p),
+                    nakedFraction(2, p));
+        }
+        return curve;
+    }
+
+    /**
+     * Returns the fraction of segments that took more than one RTT. FEC recovers a segment a few ms after RTT/2, so
+     * these were NAKed.
+     */
+    private static double nakedFraction(final int repairs, final double p) {
+        final long[] times = run(fec(repairs), p).recoveryLatenciesNs(MESSAGES);
+        return (double) Arrays.stream(times).filter(ns -> ns > RTT_NS).count() / MESSAGES;
+    }
+}

@@ -1,0 +1,226 @@
+package io.fizeau.transports.arq.curve;
+
+import io.fizeau.core.transport.CloseReason;
+import io.fizeau.core.transport.SendStatus;
+import io.fizeau.transports.datagram.session.ArqCounters;
+import io.fizeau.transports.datagram.session.DatagramBuffer;
+import io.fizeau.transports.datagram.session.DatagramTraceEvent;
+import io.fizeau.transports.datagram.session.ProtocolContext;
+import io.fizeau.transports.datagram.session.ProtocolEnvironment;
+import io.fizeau.transports.datagram.session.ProtocolSettings;
+import io.fizeau.transports.datagram.session.ReliabilityProtocol;
+import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
+import io.fizeau.transports.link.impair.LinkDirection;
+import io.fizeau.transports.link.impair.PacketDisposition;
+import java.util.function.LongPredicate;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Both protocol endpoints of one connection, with a source of single-segment messages and a log of each segment. */
+public final class SimulatedFlow {
+    /** Offset of the flow index in the header, which is otherwise unused because there are no sessions. */
+    private static final int FLOW_INDEX_OFFSET = 8;
+
+    private static final int TYPE_OFFSET = 2; // this and the next offset match the datagram header
+    private static final int FLAGS_OFFSET = 3;
+    private static final int LENGTH_BYTES = 4;
+
+    private final SimulatedNetwork network;
+    private final int index;
+    private final Endpoint client;
+    private final Endpoint server;
+    private final SegmentLog log;
+    private final UnsafeBuffer message;
+    private LongPredicate filter = number -> true;
+
+    private long intervalNs;
+    private long nextMessageNs = ReliabilityProtocol.NEVER;
+    private long messagesLeft;
+    private boolean isBackPressured; // retried after the next event
+    private long offered;
+    private long delivered;
+
+    SimulatedFlow(
+            final SimulatedNetwork network,
+            final int index,
+            final ReliabilityProtocolFactory kind,
+            final ProtocolSettings settings) {
+        this.network = network;
+        this.index = index;
+        this.log = new SegmentLog(settings.initialSendSequence());
+        this.message = new UnsafeBuffer(new byte[settings.maxDatagramBytes() - kind.overheadBytes() - LENGTH_BYTES]);
+        final ProtocolSettings mirrored = new ProtocolSettings(
+                settings.maxMessageBytes(),
+                settings.maxDatagramBytes(),
+                settings.windowDatagrams(),
+                settings.isBatched(),
+                settings.isDirect(),
+                settings.initialReceiveSequence(),
+                settings.initialSendSequence(),
+                settings.initialRttNs());
+        this.client = new Endpoint(LinkDirection.TO_SERVER, kind, settings);
+        this.server = new Endpoint(LinkDirection.TO_CLIENT, kind, mirrored);
+    }
+
+    /** Sends as fast as the protocol accepts messages from now on. */
+    public void saturate() {
+        send(Long.MAX_VALUE, 0);
+    }
+
+    /** Sends messages at a fixed interval in ns, starting now. */
+    public void send(final long messages, final long newIntervalNs) {
+        messagesLeft = messages;
+        intervalNs = newIntervalNs;
+        nextMessageNs = network.nowNs();
+    }
+
+    /** Sets which data datagrams pass, by zero-based index. The link's impairment applies too. */
+    public void filter(final LongPredicate newFilter) {
+        filter = newFilter;
+    }
+
+    /** Returns the number of messages delivered. */
+    public long delivered() {
+        return delivered;
+    }
+
+    public SegmentLog log() {
+        return log;
+    }
+
+    /** Returns the sender's counters. */
+    public ArqCounters counters() {
+        return client.counters;
+    }
+
+    /** Returns the sending endpoint. */
+    public ReliabilityProtocol protocol() {
+        return client.protocol;
+    }
+
+    static int indexOf(final DirectBuffer datagram) {
+        return datagram.getInt(FLOW_INDEX_OFFSET);
+    }
+
+    void onArrival(final LinkDirection direction, final UnsafeBuffer datagram, final int length) {
+        final Endpoint side = direction == LinkDirection.TO_SERVER ? server : client;
+        if (!side.protocol.onDatagram(datagram, 0, length, network.nowNs())) {
+            throw new AssertionError("a datagram was rejected");
+        }
+    }
+
+    /** Returns the next deadline. */
+    long nextNs(final long freeNs) {
+        return Math.min(
+                isBackPressured ? ReliabilityProtocol.NEVER : nextMessageNs,
+                Math.min(client.nextNs(freeNs), server.nextNs(freeNs)));
+    }
+
+    /** Runs the work that is due and returns whether there was any. */
+    boolean doWork(final long freeNs) {
+        boolean isActive = false;
+        if (SimulatedNetwork.isDue(nextMessageNs, network.nowNs())) {
+            isActive = produce();
+        }
+        for (final Endpoint side : new Endpoint[] {client, server}) {
+            if (SimulatedNetwork.isDue(side.nextNs(freeNs), network.nowNs())) {
+                side.onTime();
+                isActive = true;
+            }
+        }
+        return isActive;
+    }
+
+    private boolean produce() {
+        boolean hasProduced = false;
+        isBackPressured = false;
+        while (messagesLeft > 0 && nextMessageNs <= network.nowNs()) {
+            message.putLong(0, offered);
+            if (client.protocol.offer(message, 0, message.capacity(), network.nowNs()) != SendStatus.ACCEPTED) {
+                isBackPressured = true;
+                return hasProduced;
+            }
+            offered++;
+            messagesLeft--;
+            nextMessageNs += intervalNs;
+            hasProduced = true;
+        }
+        if (messagesLeft == 0) {
+            nextMessageNs = ReliabilityProtocol.NEVER;
+        }
+        return hasProduced;
+    }
+
+    private final class Endpoint implements ProtocolContext {
+        final ArqCounters counters = new ArqCounters();
+        final ReliabilityProtocol protocol;
+        private final LinkDirection direction;
+        private long sent;
+        private boolean isSocketFull;
+        private long pollNs;
+        private boolean isLost;
+
+        Endpoint(
+                final LinkDirection direction, final ReliabilityProtocolFactory kind, final ProtocolSettings settings) {
+            this.direction = direction;
+            this.protocol = kind.create(new ProtocolEnvironment(settings, this, counters, this::record));
+        }
+
+        long nextNs(final long freeNs) {
+            final long deadlineNs = protocol.deadlineNs();
+            return isSocketFull && network.isBusy() ? Math.min(freeNs, pollNs) : deadlineNs;
+        }
+
+        void onTime() {
+            pollNs = network.nowNs() + network.pollNs();
+            protocol.onTimer(network.nowNs());
+        }
+
+        private void record(
+                final long nowNs,
+                final DatagramTraceEvent event,
+                final long number,
+                final long sequence,
+                final int length) {
+            switch (event) {
+                case SENT -> log.onSent(sequence, nowNs, isLost);
+                case RETRANSMITTED -> log.onRetransmitted(sequence, isLost);
+                case RECEIVED, RECOVERED -> log.onReceived(sequence, nowNs);
+                default -> {
+                    // of no interest here
+                }
+            }
+        }
+
+        @Override
+        public boolean send(
+                final byte type, final int flags, final DatagramBuffer memory, final int offset, final int length) {
+            isSocketFull = direction == LinkDirection.TO_SERVER && network.isBusy();
+            if (isSocketFull) {
+                return false;
+            }
+            final UnsafeBuffer view = memory.view();
+            view.putByte(offset + TYPE_OFFSET, type);
+            view.putByte(offset + FLAGS_OFFSET, (byte) flags);
+            view.putInt(offset + FLOW_INDEX_OFFSET, index);
+            final boolean isFiltered = direction == LinkDirection.TO_SERVER && !filter.test(sent);
+            sent++;
+            isLost = network.offer(direction, view, offset, length, isFiltered) != PacketDisposition.HELD;
+            return true;
+        }
+
+        @Override
+        public boolean deliver(final DirectBuffer buffer, final int offset, final int length) {
+            if (length != message.capacity() || buffer.getLong(offset) != delivered) {
+                throw new AssertionError("message " + delivered + " arrived out of order or corrupt");
+            }
+            delivered++;
+            return true;
+        }
+
+        @Override
+        public void fail(final CloseReason reason, final long nowNs) {
+            throw new AssertionError("the connection failed: " + reason);
+        }
+    }
+}
