@@ -178,7 +178,7 @@ final class HistoryDocument {
                         ? "no change"
                         : NumberFormats.pluralize(history.changes().size(), "change"))
                 + " found in " + NumberFormats.pluralize(count, "valid run")
-                + " (E-divisive means; see docs/history.md)";
+                + " (E-divisive means; see docs/how-to/history.md)";
     }
 
     private static String changeSummary(final History history) {

@@ -24,7 +24,7 @@ final class LinkCharts {
     private static final String MODEL_PREFIX = "model:";
     private static final String DELAY_MODEL_PREFIX = MODEL_PREFIX + "extra.";
     private static final double NS_PER_MS = 1e6;
-    /** Matches impairments that lose packets (see docs/impairment.md). Other links have no loss-affected messages. */
+    /** Matches impairments that lose packets (see docs/reference/impairment.md). Other links have no loss-affected messages. */
     private static final Pattern LOSSY_LINK = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
 
     private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * versions that only lack fields. Thread-safe.
  *
  * @implNote Uses the streaming parser, because a run of 200 rows has about 150 MB of these files, mostly histograms.
- *     See the benchmark in {@code docs/comparing.md}.
+ *     See the benchmark in {@code docs/how-to/comparing.md}.
  */
 public final class JmhReader {
     // Estimates of the retained heap.

@@ -37,7 +37,7 @@ class MultiRunCommandsTest {
                         + Basis.LEGEND + "\n\nstarted (UTC)")
                 .contains("\n2026-01-10 00:00:00  r10  0123456789  8.01 us 8.01-8.01      2  yes\n")
                 .contains("\n-- WORSE +12.5 %: 8.01 us to 9.01 us, p = 0.005")
-                .endsWith("1 change found in 20 valid runs (E-divisive means; how sure: docs/history.md)\n");
+                .endsWith("1 change found in 20 valid runs (E-divisive means; how sure: docs/how-to/history.md)\n");
         assertThat(err.toString()).isEmpty();
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /**
- * Two distributions that bracket the latency without host stalls. {@code docs/stall-correction.md} explains the method.
+ * Two distributions that bracket the latency without host stalls. {@code docs/methodology/stall-correction.md} explains the method.
  *
  * @param low all messages, less every delay that a stall may have caused.
  * @param high the raw latencies of the messages that were not excluded.

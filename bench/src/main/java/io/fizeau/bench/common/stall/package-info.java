@@ -1,4 +1,4 @@
-/** Detection of host stalls, and bounds on the latency without them; see {@code docs/stall-correction.md}. */
+/** Detection of host stalls, and bounds on the latency without them; see {@code docs/methodology/stall-correction.md}. */
 @NullMarked
 package io.fizeau.bench.common.stall;
 

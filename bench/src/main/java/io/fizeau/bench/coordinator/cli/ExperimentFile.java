@@ -148,7 +148,7 @@ final class ExperimentFile {
         try (Reader reader = Files.newBufferedReader(path)) {
             final Node root = new Yaml(new SafeConstructor(new LoaderOptions())).compose(reader);
             if (root == null) {
-                throw TransportException.badRequest(path + " is empty: see docs/experiments.md for examples");
+                throw TransportException.badRequest(path + " is empty: see docs/how-to/experiments.md for examples");
             }
             return root;
         } catch (final MarkedYAMLException e) {
