@@ -1,5 +1,7 @@
 package io.fizeau.core.callback;
 
+import io.fizeau.core.address.Address;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryAccount;
@@ -10,7 +12,6 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
-import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -19,13 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A base class for connections that adapt a callback-based library to the polling SPI.
  *
  * <p>The library's threads only enqueue events and never block, because their event loop also serves other connections.
- * The caller's poll dequeues the events and invokes the handler. If the handler returns {@link Delivery#RETRY}, the
+ * The caller's poll dequeues the events and invokes the handler. If the handler returns {@link io.fizeau.core.transport.Delivery#RETRY RETRY}, the
  * message stays at the head of the queue.
  *
  * <p><b>Flow control.</b> {@link #pauseReading} is called when the queue exceeds {@value #MAX_QUEUED_BYTES} bytes, and
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Thread safety.</b> The library's threads call {@link #enqueueOpen}, {@link #enqueueMessage} and {@link #enqueueClose}, never
  * concurrently for one connection. All other methods follow the rules of {@link Connection}.
  */
-public abstract class CallbackConnection implements Connection {
+public abstract class CallbackConnection extends BaseConnection {
     /** The queue size above which reading is paused. */
     public static final int MAX_QUEUED_BYTES = 1 << 20;
 
@@ -52,20 +52,23 @@ public abstract class CallbackConnection implements Connection {
     private final Object flowControlLock = new Object();
     private volatile boolean isReadingPaused; // written under flowControlLock
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
-    private final ConnectionHandler handler;
     private final ErrorHandler errors;
-    private volatile ConnectionState state = ConnectionState.CONNECTING; // written under this monitor
-    private volatile @Nullable CloseReason closeReason; // written under this monitor
-    private @Nullable Object attachment; // accessed by the handler's owner
 
     /**
      * Creates a connection in the {@link ConnectionState#CONNECTING} state.
      *
+     * @param remoteAddress the peer's address, or the listener's if the peer has none.
      * @param handler receives the connection's callbacks.
      * @param errors receives the exceptions that the handler throws.
+     * @param isAccepted whether a listener accepted the connection.
      */
-    protected CallbackConnection(final ConnectionHandler handler, final ErrorHandler errors) {
-        this.handler = handler;
+    protected CallbackConnection(
+            final Address remoteAddress,
+            final int maxMessageBytes,
+            final ConnectionHandler handler,
+            final ErrorHandler errors,
+            final boolean isAccepted) {
+        super(remoteAddress, ThreadingMode.CALLER, maxMessageBytes, handler, errors, isAccepted);
         this.errors = errors;
     }
 
@@ -81,7 +84,7 @@ public abstract class CallbackConnection implements Connection {
      * @param bytes the message. This connection takes ownership of the array.
      */
     public final void enqueueMessage(final byte[] bytes) {
-        if (state != ConnectionState.CLOSED && reserve(bytes.length)) {
+        if (!lifecycle.isClosed() && reserve(bytes.length)) {
             queuedMessages.incrementAndGet();
             queuedBytes.addAndGet(bytes.length);
             events.add(bytes);
@@ -164,26 +167,21 @@ public abstract class CallbackConnection implements Connection {
 
     @Override
     public final SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
-        return switch (state) {
-            case CONNECTING -> SendStatus.NOT_CONNECTED;
-            case OPEN -> length > maxMessageBytes() ? SendStatus.TOO_LONG : write(buffer, offset, length);
-            case CLOSED -> SendStatus.CLOSED;
-        };
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
+        }
+        return length > maxMessageBytes() ? SendStatus.TOO_LONG : write(buffer, offset, length);
     }
 
     /** Reports that no messages are buffered. Override it if the library buffers messages until an explicit flush. */
     @Override
     public SendStatus flush() {
-        return switch (state) {
-            case CONNECTING -> SendStatus.NOT_CONNECTED;
-            case OPEN -> SendStatus.ACCEPTED;
-            case CLOSED -> SendStatus.CLOSED;
-        };
+        return lifecycle.isOpen() ? SendStatus.ACCEPTED : lifecycle.notOpenStatus();
     }
 
     @Override
     public final int poll(final int limit) {
-        if (state != ConnectionState.CLOSED) {
+        if (!lifecycle.isClosed()) {
             onPoll();
             if (isReadingPaused) {
                 updateFlowControl();
@@ -196,72 +194,39 @@ public abstract class CallbackConnection implements Connection {
         return count;
     }
 
-    /** Synchronized so that a close from another thread cannot overlap a callback. */
-    private synchronized boolean dispatchNextEvent() {
+    @Override
+    protected final void release() {
+        memory.close();
+        disconnect();
+    }
+
+    /** Returns whether the event at the head of the queue was consumed. */
+    private boolean dispatchNextEvent() {
         final Object event = events.peek();
-        if (event == null || state == ConnectionState.CLOSED) {
+        if (event == null || lifecycle.isClosed()) {
             events.clear();
             return false;
         }
-        try {
-            if (event instanceof byte[] bytes) {
-                message.wrap(bytes);
-                if (handler.onMessage(this, message, 0, bytes.length) == Delivery.RETRY) {
-                    return false;
-                }
-                queuedMessages.decrementAndGet();
-                queuedBytes.addAndGet(-bytes.length);
-            } else if (event instanceof CloseReason reason) {
-                closeWithReason(reason);
-            } else {
-                state = ConnectionState.OPEN;
-                handler.onOpen(this);
+        if (event instanceof byte[] bytes) {
+            if (!deliver(bytes)) {
+                return false;
             }
-        } catch (final RuntimeException e) {
-            errors.onError(e);
-            closeWithReason(CloseReason.FAILED);
+        } else if (event instanceof CloseReason reason) {
+            lifecycle.close(reason);
+        } else {
+            lifecycle.open();
         }
         events.poll();
         return true;
     }
 
-    private synchronized void closeWithReason(final CloseReason reason) {
-        if (state != ConnectionState.CLOSED) {
-            closeReason = reason;
-            state = ConnectionState.CLOSED;
-            memory.close();
-            disconnect();
-            handler.onClosed(this, reason);
+    private boolean deliver(final byte[] bytes) {
+        message.wrap(bytes);
+        if (!lifecycle.deliver(message, 0, bytes.length)) {
+            return false;
         }
-    }
-
-    @Override
-    public final ConnectionState state() {
-        return state;
-    }
-
-    @Override
-    public final @Nullable CloseReason closeReason() {
-        return closeReason;
-    }
-
-    @Override
-    public final ThreadingMode threadingMode() {
-        return ThreadingMode.CALLER;
-    }
-
-    @Override
-    public final void attach(final @Nullable Object newAttachment) {
-        attachment = newAttachment;
-    }
-
-    @Override
-    public final @Nullable Object attachment() {
-        return attachment;
-    }
-
-    @Override
-    public final void close() {
-        closeWithReason(CloseReason.LOCAL);
+        queuedMessages.decrementAndGet();
+        queuedBytes.addAndGet(-bytes.length);
+        return true;
     }
 }

@@ -2,7 +2,6 @@ package io.fizeau.core.callback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.memory.MemoryBudget;
 import io.fizeau.core.transport.CloseReason;
@@ -22,37 +21,29 @@ class CallbackConnectionTest {
     private final List<String> events = new ArrayList<>();
     private Delivery delivery = Delivery.CONSUMED;
 
-    private final CallbackConnection connection = new CallbackConnection(new Handler(), error -> events.add("error")) {
-        @Override
-        protected SendStatus write(DirectBuffer buffer, int offset, int length) {
-            return SendStatus.ACCEPTED;
-        }
+    private final CallbackConnection connection =
+            new CallbackConnection(
+                    HostPort.loopback(), MESSAGE_BYTES, new Handler(), error -> events.add("error"), false) {
+                @Override
+                protected SendStatus write(DirectBuffer buffer, int offset, int length) {
+                    return SendStatus.ACCEPTED;
+                }
 
-        @Override
-        protected void disconnect() {
-            events.add("disconnect");
-        }
+                @Override
+                protected void disconnect() {
+                    events.add("disconnect");
+                }
 
-        @Override
-        protected void pauseReading() {
-            events.add("stop");
-        }
+                @Override
+                protected void pauseReading() {
+                    events.add("stop");
+                }
 
-        @Override
-        protected void resumeReading() {
-            events.add("resume");
-        }
-
-        @Override
-        public Address remoteAddress() {
-            return HostPort.loopback();
-        }
-
-        @Override
-        public int maxMessageBytes() {
-            return MESSAGE_BYTES;
-        }
-    };
+                @Override
+                protected void resumeReading() {
+                    events.add("resume");
+                }
+            };
 
     private final class Handler implements ConnectionHandler {
         @Override

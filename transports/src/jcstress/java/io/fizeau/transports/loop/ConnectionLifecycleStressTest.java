@@ -1,5 +1,6 @@
 package io.fizeau.transports.loop;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;

@@ -5,16 +5,15 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.loop.BaseConnection;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection that consists of a publication to the peer and the image of the peer's publication.
  *
- * <p>The polling thread opens the connection, delivers its messages and reports its close. Any thread may close it.
- * That affects sends immediately, and the handler is notified by the next poll.
+ * <p>The polling thread opens the connection and delivers its messages. Any thread may close it; the next poll then
+ * releases the Aeron resources, because the Aeron client is not thread-safe.
  */
 final class AeronConnection extends BaseConnection implements ControlledFragmentHandler {
     /** An estimate for the publication and the image, in the client and in an embedded driver. */
@@ -42,16 +41,12 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     private int fullFragmentBytes;
     private boolean isAssembling;
     private long unconnectedSinceNs;
-    private boolean wasOpened;
-    private boolean isCloseReported;
+    private boolean isDelivering;
+    private boolean isUnreachable;
 
-    private volatile @Nullable AeronSender outbound; // set by the polling thread, cleared by the closing thread
-    private volatile ConnectionState state = ConnectionState.CONNECTING; // written under this monitor
-    private volatile @Nullable CloseReason closeReason; // written under this monitor
+    private volatile @Nullable AeronSender outbound; // written by the polling thread
 
     private volatile boolean isOutputShutdown; // written by the sending thread
-
-    private @Nullable AeronSender retiredOutbound; // guarded by this
 
     AeronConnection(
             final AeronNode node,
@@ -59,7 +54,13 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             final ConnectionHandler handler,
             final Address remote,
             final @Nullable AeronListener listener) {
-        super(remote, node.threadingMode(), node.config.driver().maxMessageBytes());
+        super(
+                remote,
+                node.threadingMode(),
+                node.config.driver().maxMessageBytes(),
+                handler,
+                node.errors(),
+                listener != null);
         this.node = node;
         this.link = link;
         this.handler = handler;
@@ -69,13 +70,13 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     @Override
     public SendStatus send(final DirectBuffer buffer, final int offset, final int length) {
         final AeronSender out = outbound;
-        return out == null ? notOpenStatus() : out.send(buffer, offset, length);
+        return out == null || !lifecycle.isOpen() ? lifecycle.notOpenStatus() : out.send(buffer, offset, length);
     }
 
     @Override
     public SendStatus flush() {
         final AeronSender out = outbound;
-        return out == null ? notOpenStatus() : out.flush();
+        return out == null || !lifecycle.isOpen() ? lifecycle.notOpenStatus() : out.flush();
     }
 
     /**
@@ -84,8 +85,10 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     @Override
     public SendStatus shutdownOutput() {
         final AeronSender out = outbound;
-        if (out == null) {
-            return closeReason == CloseReason.PEER_CLOSED && isOutputShutdown ? SendStatus.ACCEPTED : notOpenStatus();
+        if (out == null || !lifecycle.isOpen()) {
+            return closeReason() == CloseReason.PEER_CLOSED && isOutputShutdown
+                    ? SendStatus.ACCEPTED
+                    : lifecycle.notOpenStatus();
         }
         isOutputShutdown = out.shutdown();
         out.flush();
@@ -98,23 +101,8 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     }
 
     @Override
-    public ConnectionState state() {
-        return state;
-    }
-
-    @Override
-    public @Nullable CloseReason closeReason() {
-        return closeReason;
-    }
-
-    @Override
-    public void close() {
-        markClosed(CloseReason.LOCAL);
-    }
-
-    @Override
-    public String toString() {
-        return (listener != null ? "from " : "to ") + remoteAddress().text() + ' ' + state;
+    protected void release() {
+        node.requestHousekeeping();
     }
 
     @Nullable
@@ -122,9 +110,10 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         return image;
     }
 
-    /** Returns the send side of a closed connection, which remains to be released. */
-    synchronized @Nullable AeronSender retiredOutbound() {
-        return retiredOutbound;
+    /** Returns the send side, or null if the handshake has not completed. */
+    @Nullable
+    AeronSender outbound() {
+        return outbound;
     }
 
     /** Opens the connection. Called by the polling thread. */
@@ -138,52 +127,25 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
                 reject(e);
             }
         }
-        synchronized (this) {
-            if (state != ConnectionState.CONNECTING) {
-                retiredOutbound = out;
-                return;
-            }
-            state = ConnectionState.OPEN;
-            outbound = out;
-        }
-        wasOpened = true;
-        try {
-            handler.onOpen(this);
-        } catch (final Throwable t) {
-            fail(t);
-        }
+        outbound = out;
+        lifecycle.open();
     }
 
-    /** Marks the connection as closed, if it is not yet. {@link #reportClose()} notifies the handler later. */
-    void markClosed(final CloseReason reason) {
-        synchronized (this) {
-            if (state == ConnectionState.CLOSED) {
-                return;
-            }
-            retiredOutbound = outbound;
-            outbound = null;
-            closeReason = reason;
-            state = ConnectionState.CLOSED;
-        }
+    /** Closes the connection. Thread-safe and idempotent. */
+    void close(final CloseReason reason) {
+        lifecycle.close(reason);
+    }
+
+    /** Makes the next poll close the connection, so that {@code onClosed} does not run inside {@code connect}. */
+    void markUnreachable() {
+        isUnreachable = true;
         node.requestHousekeeping();
     }
 
-    /** Calls {@code onClosed} once, except for a server connection that never opened. Called by the polling thread. */
-    void reportClose() {
-        final CloseReason reason = closeReason;
-        if (isCloseReported || reason == null) {
-            return;
-        }
-        isCloseReported = true;
+    /** Frees the reassembly buffer of a closed connection. Called by the polling thread. */
+    void releaseMemory() {
         reassembly = null;
         memory.close();
-        try {
-            if (wasOpened || listener == null) {
-                handler.onClosed(this, reason);
-            }
-        } catch (final Throwable t) {
-            node.errors().onError(t);
-        }
     }
 
     /** Delivers up to {@code limit} messages and returns the number consumed. Called by the polling thread. */
@@ -193,7 +155,12 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             return 0;
         }
         final int fragments = in.controlledPoll(this, limit);
-        return partialFragments == 0 ? fragments : deliverFragmented(in, fragments, limit);
+        final int messages = partialFragments == 0 ? fragments : deliverFragmented(in, fragments, limit);
+        if (isDelivering) {
+            isDelivering = false;
+            lifecycle.endDelivery();
+        }
+        return messages;
     }
 
     @Override
@@ -209,35 +176,36 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     void checkLiveness(final long nowNs, final long graceNs) {
         final Image in = image;
         final AeronSender out = outbound;
+        if (isUnreachable) {
+            close(CloseReason.UNREACHABLE);
+        }
         if (in == null || out == null) {
             return;
         }
         if (in.isClosed() || in.isEndOfStream() || link == null || link.isClosed()) {
-            markClosed(CloseReason.PEER_LOST);
+            close(CloseReason.PEER_LOST);
         } else if (out.publication.isConnected()) {
             unconnectedSinceNs = 0;
         } else if (unconnectedSinceNs == 0) {
             // Allow time to read the peer's last messages, which may include a CLOSE marker.
             unconnectedSinceNs = nowNs;
         } else if (nowNs - unconnectedSinceNs > graceNs) {
-            markClosed(CloseReason.PEER_LOST);
+            close(CloseReason.PEER_LOST);
         }
-    }
-
-    private SendStatus notOpenStatus() {
-        return state == ConnectionState.CONNECTING ? SendStatus.NOT_CONNECTED : SendStatus.CLOSED;
     }
 
     private Action onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        if (state != ConnectionState.OPEN) {
+        // The batch begins at its first message, so an empty poll does not write to the lifecycle.
+        if (isDelivering ? !lifecycle.isOpen() : !lifecycle.beginDelivery()) {
             return Action.ABORT;
         }
+        isDelivering = true;
         try {
             return handler.onMessage(this, buffer, offset, length) == Delivery.CONSUMED
                     ? Action.CONTINUE
                     : Action.ABORT;
         } catch (final Throwable t) {
-            fail(t);
+            lifecycle.fail(t);
             return Action.BREAK;
         }
     }
@@ -248,7 +216,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
             return onMessage(buffer, offset, length);
         }
         if (AeronHandshakeCodec.isMarker(AeronHandshakeCodec.CLOSE_MARKER, length, header)) {
-            markClosed(CloseReason.PEER_CLOSED);
+            close(CloseReason.PEER_CLOSED);
             return Action.BREAK;
         }
         if (AeronHandshakeCodec.isMarker(AeronHandshakeCodec.END_MARKER, length, header)) {
@@ -281,7 +249,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
                 return action;
             }
             default -> {
-                markClosed(CloseReason.PROTOCOL_ERROR);
+                close(CloseReason.PROTOCOL_ERROR);
                 return Action.ABORT;
             }
         }
@@ -294,7 +262,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     private Action onPeerEndMarker() {
         final AeronSender out = outbound;
         if (out == null || !out.isShutdown()) {
-            markClosed(CloseReason.PEER_CLOSED);
+            close(CloseReason.PEER_CLOSED);
             return Action.BREAK;
         }
         if (!AeronHandshakeCodec.sendMarker(out.publication, AeronHandshakeCodec.CLOSE_MARKER)) {
@@ -320,22 +288,17 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
     }
 
     private void reject(final MemoryBudgetExceededException cause) {
-        if (state == ConnectionState.CLOSED) {
+        if (lifecycle.isClosed()) {
             return;
         }
         if (listener != null) {
             listener.onRejected();
         }
-        markClosed(CloseReason.PROTOCOL_ERROR);
+        close(CloseReason.PROTOCOL_ERROR);
         node.errors()
                 .onError(new TransportException(
                         listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
                         "aeron rejected " + remoteAddress().text() + ": " + cause.getMessage()));
-    }
-
-    private void fail(final Throwable t) {
-        markClosed(CloseReason.FAILED);
-        node.errors().onError(t);
     }
 
     /** Reassembles fragmented messages. The buffer grows on demand, up to the max message length. Not thread-safe. */

@@ -50,7 +50,7 @@ final class AeronHandshakes {
         if (client == null
                 || (medium.sharesServerDriver()
                         && !AeronEndpoints.isClaimed(client.aeron, channel, target.streamId()))) {
-            connection.markClosed(CloseReason.UNREACHABLE);
+            connection.markUnreachable();
             return;
         }
         clientHandshakes.add(new ClientHandshake(connection, client, target, channel));
@@ -157,7 +157,7 @@ final class AeronHandshakes {
         final AeronConnection connection = handshake.connection;
         if (connection.state() == ConnectionState.CONNECTING
                 && (handshake.client.isClosed() || nowNs - handshake.deadlineNs >= 0)) {
-            connection.markClosed(CloseReason.UNREACHABLE);
+            connection.close(CloseReason.UNREACHABLE);
         }
         if (connection.state() == ConnectionState.CLOSED) {
             closeQueue.add(handshake.publication, handshake.image);

@@ -7,6 +7,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -18,12 +19,7 @@ import java.util.Set;
  */
 public final class AeronIpc extends AeronTransport {
     private static final int MAX_MTU_BYTES = 65_504;
-    private static final Option<Integer> MTU = Option.bytes(
-            "mtu",
-            MAX_MTU_BYTES,
-            64,
-            MAX_MTU_BYTES,
-            "max fragment length, a multiple of 32 and at most an eighth of termLength; longer messages are reassembled");
+    private static final Option<Integer> MTU = StandardOptions.mtu(MAX_MTU_BYTES, 64, MAX_MTU_BYTES);
 
     // IPC has no receiver window or socket buffers, but the driver configuration needs valid values.
     private static final int PLACEHOLDER_BUFFER_BYTES = 128 << 10;
@@ -41,7 +37,7 @@ public final class AeronIpc extends AeronTransport {
                 TERM,
                 ChannelParameters.OPTION,
                 LIVENESS,
-                CONNECT_TIMEOUT);
+                StandardOptions.CONNECT_TIMEOUT);
     }
 
     @Override

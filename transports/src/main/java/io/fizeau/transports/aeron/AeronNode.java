@@ -131,11 +131,11 @@ final class AeronNode implements Node {
             isClosed = true;
             final AeronConnection[] remaining = connections;
             for (final AeronConnection connection : remaining) {
-                connection.markClosed(CloseReason.LOCAL);
+                connection.close(CloseReason.LOCAL);
                 closeQueue.add(connection);
             }
             for (final AeronConnection connection : remaining) {
-                connection.reportClose();
+                connection.releaseMemory();
             }
             handshakes.clear();
             closeQueue.releaseAll();
@@ -222,7 +222,7 @@ final class AeronNode implements Node {
             if (connection.state() == ConnectionState.CLOSED) {
                 remove(connection);
                 closeQueue.add(connection);
-                connection.reportClose();
+                connection.releaseMemory();
                 workCount++;
             }
         }

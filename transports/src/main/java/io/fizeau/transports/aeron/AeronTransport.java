@@ -6,6 +6,7 @@ import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantee;
@@ -41,18 +42,8 @@ abstract class AeronTransport extends BaseTransport {
             1 << 16,
             1 << 30,
             "term length: a connection has three terms per direction, and a message is at most an eighth of a term");
-    static final Option<Duration> LIVENESS = Option.duration(
-            "liveness",
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(60),
-            "liveness timeout: max time to detect a dead peer; pauses of either side must be much shorter");
-    static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
-            "connectTimeout",
-            Duration.ofSeconds(3),
-            Duration.ofMillis(100),
-            Duration.ofSeconds(60),
-            "max time for a connection to open");
+    static final Option<Duration> LIVENESS =
+            StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(60));
 
     private static final String OPENED_PACKAGE = "jdk.internal.misc";
 
@@ -106,7 +97,7 @@ abstract class AeronTransport extends BaseTransport {
                 externalDirectory(settings),
                 threadingModeOf(settings),
                 settings.get(CommonOptions.SENDS),
-                settings.get(CONNECT_TIMEOUT).toNanos());
+                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.io.IOException;
@@ -41,8 +42,7 @@ public final class AeronUdp extends AeronTransport {
 
     private static final int MAX_MTU_BYTES = 65_504;
     private static final int MAX_BUFFER_BYTES = 1 << 28;
-    private static final Option<Integer> MTU =
-            Option.bytes("mtu", 1408, 64, MAX_MTU_BYTES, "max datagram length, a multiple of 32; 8192 suits loopback");
+    private static final Option<Integer> MTU = StandardOptions.mtu(1408, 64, MAX_MTU_BYTES);
     private static final Option<Integer> WINDOW = Option.bytes(
             "windowBytes",
             128 << 10,
@@ -78,7 +78,7 @@ public final class AeronUdp extends AeronTransport {
                 CONGESTION_CONTROL,
                 ChannelParameters.OPTION,
                 LIVENESS,
-                CONNECT_TIMEOUT);
+                StandardOptions.CONNECT_TIMEOUT);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class DeferredCloseQueue {
     private final List<PendingClose> pending = new ArrayList<>();
 
     void add(final AeronConnection connection) {
-        pending.add(new PendingClose(connection.retiredOutbound(), null, connection.image()));
+        pending.add(new PendingClose(connection.outbound(), null, connection.image()));
     }
 
     /** Adds the streams of a handshake that did not complete. */

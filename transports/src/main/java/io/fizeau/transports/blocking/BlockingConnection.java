@@ -1,5 +1,6 @@
 package io.fizeau.transports.blocking;
 
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.memory.BufferLease;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.memory.MemoryBudgetExceededException;
@@ -12,8 +13,6 @@ import io.fizeau.transports.framing.FrameReader;
 import io.fizeau.transports.framing.Framing;
 import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.loop.ConnectionLifecycle;
-import io.fizeau.transports.loop.LifecycleConnection;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection over a blocking stream. Messages are delivered by the polling caller or by a dedicated internal thread.
  */
-final class BlockingConnection extends LifecycleConnection {
+final class BlockingConnection extends BaseConnection {
     private static final int INITIAL_BUFFER_BYTES = 8 << 10;
     private static final int BULK_BUFFER_BYTES = 64 << 10;
     private static final int INTERNAL_POLL_LIMIT = 256;
@@ -36,7 +35,6 @@ final class BlockingConnection extends LifecycleConnection {
     private final BlockingNode node;
     private final BlockingStream stream;
     private final @Nullable BlockingListener listener;
-    private final ConnectionLifecycle lifecycle;
     private final FrameReader reader;
     private final BlockingSender sender;
     private final ReceiveBuffer in;
@@ -55,13 +53,18 @@ final class BlockingConnection extends LifecycleConnection {
             final ConnectionHandler handler,
             final ThreadingMode threadingMode,
             final @Nullable BlockingListener listener) {
-        super(node.stack.transport(), stream.remote(), threadingMode, node.stack.maxMessageBytes());
+        super(
+                stream.remote(),
+                threadingMode,
+                node.stack.maxMessageBytes(),
+                handler,
+                node.context.errors(),
+                listener != null);
         this.node = node;
         this.stream = stream;
         this.listener = listener;
         this.idleStrategy = node.newIdleStrategy();
         this.handshakeDeadlineNs = System.nanoTime() + node.stack.handshakeTimeoutNs();
-        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, listener == null);
         this.reader = new FrameReader(this, handler, lifecycle, maxMessageBytes());
         this.sender = new BlockingSender(stream, lifecycle, node.stack, threadingMode == ThreadingMode.INTERNAL);
         this.in = stream.newReceiveBuffer(INITIAL_BUFFER_BYTES).budgeted();
@@ -312,7 +315,8 @@ final class BlockingConnection extends LifecycleConnection {
         return sender.shutdownOutput();
     }
 
-    private void release() {
+    @Override
+    protected void release() {
         memory.close();
         if (listener != null && lifecycle.closeReason() == CloseReason.PROTOCOL_ERROR) {
             // Count the rejection before the peer can observe the close.
@@ -325,11 +329,6 @@ final class BlockingConnection extends LifecycleConnection {
             listener.deregister(this);
         }
         node.deregister(this);
-    }
-
-    @Override
-    protected ConnectionLifecycle lifecycle() {
-        return lifecycle;
     }
 
     /** Aborts the stream, which unblocks a thread that waits for the peer in {@link #close()}. */

@@ -1,9 +1,9 @@
 package io.fizeau.transports.blocking;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.FrameWriter;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import io.fizeau.transports.loop.StreamSender;
 import java.io.IOException;
 import org.agrona.DirectBuffer;

@@ -1,9 +1,9 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,8 +1,8 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 
 /**
  * Length-prefixed framing with a client connection preface; see {@link Framing}.

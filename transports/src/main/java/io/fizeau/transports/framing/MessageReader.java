@@ -1,6 +1,6 @@
 package io.fizeau.transports.framing;
 
-import io.fizeau.transports.loop.ConnectionLifecycle;
+import io.fizeau.core.connection.ConnectionLifecycle;
 
 /**
  * Decodes the messages of one connection and delivers them to its handler without copying. Confined to the

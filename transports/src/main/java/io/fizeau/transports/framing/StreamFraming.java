@@ -1,8 +1,8 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 
 /**
  * The framing of messages on a byte stream: length-prefixed ({@link LengthPrefixFraming}), none ({@link Unframed}), or inside

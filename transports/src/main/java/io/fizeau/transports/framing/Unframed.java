@@ -1,9 +1,9 @@
 package io.fizeau.transports.framing;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 
 /**
  * A raw byte stream without framing: each read is delivered as one message, regardless of how the peer sent it. The

@@ -1,5 +1,6 @@
 package io.fizeau.transports.http;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.transports.framing.FrameWriter;
@@ -7,7 +8,6 @@ import io.fizeau.transports.framing.Framing;
 import io.fizeau.transports.framing.MessageCodec;
 import io.fizeau.transports.framing.MessageWriter;
 import io.fizeau.transports.framing.StreamFraming;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;

@@ -1,7 +1,7 @@
 package io.fizeau.transports.http;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.CloseReason;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 
 /**
  * The request/response state that the reader and writer of one connection share. They may run on different threads,

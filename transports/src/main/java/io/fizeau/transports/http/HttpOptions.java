@@ -4,6 +4,7 @@ import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.transports.socket.SocketOptions;
 import java.time.Duration;
 import java.util.List;
@@ -45,12 +46,8 @@ record HttpOptions(
         int sendBufferBytes,
         int receiveBufferBytes,
         int backlog) {
-    static final Option<Duration> LIVENESS = Option.duration(
-            "liveness",
-            Duration.ofSeconds(4),
-            Duration.ofMillis(400),
-            Duration.ofHours(1),
-            "timeout after which a silent peer is considered dead; must match the peer");
+    static final Option<Duration> LIVENESS =
+            StandardOptions.liveness(Duration.ofSeconds(4), Duration.ofMillis(400), Duration.ofHours(1));
 
     static final Option<Duration> POLL_INTERVAL = Option.duration(
             "pollInterval",
@@ -77,7 +74,7 @@ record HttpOptions(
 
     private static final List<Option<?>> ALL = List.of(
             SocketOptions.MAX_MESSAGE,
-            SocketOptions.CONNECT_TIMEOUT,
+            StandardOptions.CONNECT_TIMEOUT,
             LIVENESS,
             POLL_INTERVAL,
             REQUEST_TIMEOUT,
@@ -106,7 +103,7 @@ record HttpOptions(
                 isHttp2,
                 settings.get(SocketOptions.MAX_MESSAGE),
                 batchBytesOf(settings),
-                settings.get(SocketOptions.CONNECT_TIMEOUT).toNanos(),
+                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos(),
                 settings.get(LIVENESS).toNanos(),
                 settings.get(POLL_INTERVAL).toNanos(),
                 settings.get(REQUEST_TIMEOUT).toNanos(),

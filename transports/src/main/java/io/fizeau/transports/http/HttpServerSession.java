@@ -1,6 +1,7 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.memory.MemoryAccount;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -10,8 +11,6 @@ import io.fizeau.transports.framing.FrameReader;
 import io.fizeau.transports.framing.FrameWriter;
 import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.loop.ConnectionLifecycle;
-import io.fizeau.transports.loop.LifecycleConnection;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.DirectBuffer;
@@ -21,11 +20,10 @@ import org.jspecify.annotations.Nullable;
  * The server side of a session: the unconsumed messages of the current request and the outgoing messages for the next
  * response. Non-volatile fields are confined to the thread that handles the current request.
  */
-final class HttpServerSession extends LifecycleConnection {
+final class HttpServerSession extends BaseConnection {
     private final HttpSessionRegistry sessions;
     private final HttpOptions options;
     private final String id;
-    private final ConnectionLifecycle lifecycle;
     private final FrameReader reader;
     private final ResponseBuffer outgoing;
     final MemoryAccount memory = new MemoryAccount();
@@ -43,11 +41,10 @@ final class HttpServerSession extends LifecycleConnection {
             final String id,
             final Address remote,
             final ConnectionHandler handler) {
-        super(options.transport(), remote, ThreadingMode.INTERNAL, options.maxMessageBytes());
+        super(remote, ThreadingMode.INTERNAL, options.maxMessageBytes(), handler, sessions.context.errors(), true);
         this.sessions = sessions;
         this.options = options;
         this.id = id;
-        this.lifecycle = new ConnectionLifecycle(this, handler, sessions.context.errors(), this::release, false);
         this.reader = new FrameReader(this, handler, lifecycle, options.maxMessageBytes());
         this.outgoing = new ResponseBuffer(options.maxBodyBytes());
         this.lastActivityNs = System.nanoTime();
@@ -139,7 +136,8 @@ final class HttpServerSession extends LifecycleConnection {
         lifecycle.close(reason);
     }
 
-    private void release() {
+    @Override
+    protected void release() {
         memory.close();
         in.close();
         outgoing.close();
@@ -178,11 +176,6 @@ final class HttpServerSession extends LifecycleConnection {
     @Override
     public int poll(final int limit) {
         return 0;
-    }
-
-    @Override
-    protected ConnectionLifecycle lifecycle() {
-        return lifecycle;
     }
 
     /**

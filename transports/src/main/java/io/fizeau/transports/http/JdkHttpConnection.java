@@ -1,6 +1,7 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
@@ -13,8 +14,6 @@ import io.fizeau.transports.framing.FrameWriter;
 import io.fizeau.transports.framing.Framing;
 import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.loop.ConnectionLifecycle;
-import io.fizeau.transports.loop.LifecycleConnection;
 import io.fizeau.transports.tls.engine.TlsErrors;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -34,13 +33,12 @@ import org.jspecify.annotations.Nullable;
  * The client side of a session on the JDK's HTTP client. One request is in flight while the next body accumulates. The
  * connection's monitor guards the state shared by the sending, polling and worker threads; callbacks run without it.
  */
-final class JdkHttpConnection extends LifecycleConnection {
+final class JdkHttpConnection extends BaseConnection {
     private static final long READ_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final JdkHttpNode node;
     private final HttpOptions options;
     private final HostPort remote;
-    private final ConnectionLifecycle lifecycle;
     private final FrameReader reader;
     private final ReceiveBuffer in =
             ReceiveBuffer.onHeap(0); // written by a worker thread, then read by the polling thread
@@ -66,11 +64,10 @@ final class JdkHttpConnection extends LifecycleConnection {
 
     JdkHttpConnection(
             final JdkHttpNode node, final HttpOptions options, final HostPort remote, final ConnectionHandler handler) {
-        super(options.transport(), remote, ThreadingMode.CALLER, options.maxMessageBytes());
+        super(remote, ThreadingMode.CALLER, options.maxMessageBytes(), handler, node.context.errors(), false);
         this.node = node;
         this.options = options;
         this.remote = remote;
-        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, true);
         this.reader = new FrameReader(this, handler, lifecycle, options.maxMessageBytes());
         this.pendingBody = FrameWriter.onHeap(options.maxBodyBytes());
         this.inFlightBody = FrameWriter.onHeap(options.maxBodyBytes());
@@ -389,7 +386,8 @@ final class JdkHttpConnection extends LifecycleConnection {
         return status == SendStatus.ACCEPTED && !canSendRequest ? SendStatus.BACK_PRESSURED : status;
     }
 
-    private void release() {
+    @Override
+    protected void release() {
         final Future<?> request;
         final URI uri;
         synchronized (this) {
@@ -420,10 +418,5 @@ final class JdkHttpConnection extends LifecycleConnection {
 
     boolean isRetrying() {
         return isRetrying;
-    }
-
-    @Override
-    protected ConnectionLifecycle lifecycle() {
-        return lifecycle;
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.transports.http;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -9,7 +10,6 @@ import io.fizeau.transports.framing.MessageReader;
 import io.fizeau.transports.framing.PrefaceStatus;
 import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 

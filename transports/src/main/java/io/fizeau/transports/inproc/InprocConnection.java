@@ -24,7 +24,7 @@ final class InprocConnection extends PolledConnection {
 
     InprocConnection(
             final InprocNode node, final InprocLink link, final boolean isServer, final ConnectionHandler handler) {
-        super("inproc", link.address, node, handler, isServer);
+        super(link.address, node, handler, isServer);
         this.node = node;
         this.link = link;
         this.isServer = isServer;

@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -25,12 +26,7 @@ public final class InprocTransport extends BaseTransport {
     static final String SCHEME = "inproc:";
 
     /** The max message length. */
-    static final Option<Integer> MAX_MESSAGE = Option.bytes(
-            "maxMessage",
-            64 << 10,
-            64,
-            16 << 20,
-            "max message length in bytes; each of a connection's two ring buffers holds at least eight such messages");
+    static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(64 << 10, 64, 16 << 20);
 
     /** A node polls at least every 100 ms and then sees the peer's closed flag. Doubled for slow hosts. */
     private static final long LIVENESS_NS = TimeUnit.MILLISECONDS.toNanos(200);

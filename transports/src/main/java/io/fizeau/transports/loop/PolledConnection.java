@@ -1,18 +1,16 @@
 package io.fizeau.transports.loop;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
 
 /** A connection of a {@link PollingNode}. */
-public abstract class PolledConnection extends LifecycleConnection {
+public abstract class PolledConnection extends BaseConnection {
     /** The user's handler. */
     protected final ConnectionHandler handler;
-
-    /** The connection's state machine. */
-    protected final ConnectionLifecycle lifecycle;
 
     private final boolean usesInternalThread;
 
@@ -30,27 +28,17 @@ public abstract class PolledConnection extends LifecycleConnection {
      */
     @SuppressWarnings("this-escape") // the lifecycle only stores the reference until the node is polled
     protected PolledConnection(
-            final String transportName,
             final Address remoteAddress,
             final PollingNode node,
             final ConnectionHandler handler,
             final boolean isAccepted) {
-        super(transportName, remoteAddress, node.threadingMode, node.maxMessageBytes);
+        super(remoteAddress, node.threadingMode, node.maxMessageBytes, handler, node.context.errors(), isAccepted);
         this.usesInternalThread = node.threadingMode == ThreadingMode.INTERNAL;
         this.handler = handler;
-        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, !isAccepted);
     }
 
     /** Delivers up to {@code limit} messages and returns the number consumed. Called by the polling thread. */
     protected abstract int receive(int limit);
-
-    /** Frees the connection's resources on close. Called once, from any thread. */
-    protected abstract void release();
-
-    @Override
-    protected final ConnectionLifecycle lifecycle() {
-        return lifecycle;
-    }
 
     @Override
     public int poll(final int limit) {

@@ -1,6 +1,7 @@
 package io.fizeau.transports.nio;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.memory.BufferLease;
@@ -12,8 +13,6 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.MessageCodec;
-import io.fizeau.transports.loop.ConnectionLifecycle;
-import io.fizeau.transports.loop.LifecycleConnection;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A connection of an NIO node, from connect through handshake to message delivery. Non-volatile fields are confined to
  * the polling thread; the sender is used by the sending thread.
  */
-final class NioConnection extends LifecycleConnection implements Selectable {
+final class NioConnection extends BaseConnection implements Selectable {
     /** An estimate for the socket and the objects of a connection. */
     private static final long STATE_BYTES = 2 << 10;
 
@@ -37,7 +36,6 @@ final class NioConnection extends LifecycleConnection implements Selectable {
     private final SocketChannel socket;
     private final ConnectionChannel channel;
     private final @Nullable NioListener listener;
-    private final ConnectionLifecycle lifecycle;
     private final NioSender sender;
     private final NioReceiver receiver;
     private final long deadlineNs;
@@ -61,7 +59,13 @@ final class NioConnection extends LifecycleConnection implements Selectable {
             final Address remoteAddress,
             final ConnectionHandler handler,
             final @Nullable NioListener listener) {
-        super(node.stack.transport(), remoteAddress, node.stack.threadingMode(), node.stack.maxMessageBytes());
+        super(
+                remoteAddress,
+                node.stack.threadingMode(),
+                node.stack.maxMessageBytes(),
+                handler,
+                node.context.errors(),
+                listener != null);
         final NioStack stack = node.stack;
         this.node = node;
         this.socket = socket;
@@ -71,7 +75,6 @@ final class NioConnection extends LifecycleConnection implements Selectable {
         this.usesInternalThread = stack.threadingMode() == ThreadingMode.INTERNAL;
         this.flushesAfterCallbacks = usesInternalThread && stack.batchBytes() > 0;
         this.deadlineNs = System.nanoTime() + stack.openTimeoutNs();
-        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, listener == null);
         this.progress = new MessageProgress(stack.messageTimeoutNs());
         final MessageCodec halves = stack.framing().newCodec(this, handler, lifecycle, listener != null);
         this.sender = new NioSender(channel, halves.writer(), lifecycle, stack, this::onStalled, this::reject);
@@ -329,7 +332,8 @@ final class NioConnection extends LifecycleConnection implements Selectable {
         Selectable.setInterest(key, operation, isEnabled);
     }
 
-    private void release() {
+    @Override
+    protected void release() {
         memory.close();
         if (listener != null && lifecycle.closeReason() == CloseReason.PROTOCOL_ERROR) {
             // Count before closing, so the count is visible by the time the peer sees the close.
@@ -361,10 +365,5 @@ final class NioConnection extends LifecycleConnection implements Selectable {
 
     void markSelected() {
         isSelected = true;
-    }
-
-    @Override
-    protected ConnectionLifecycle lifecycle() {
-        return lifecycle;
     }
 }

@@ -1,11 +1,11 @@
 package io.fizeau.transports.nio;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.memory.MemoryBudgetExceededException;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.transports.framing.MessageReader;
 import io.fizeau.transports.framing.ReadResult;
 import io.fizeau.transports.framing.ReceiveBuffer;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;

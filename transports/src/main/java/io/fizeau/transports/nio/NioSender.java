@@ -1,10 +1,10 @@
 package io.fizeau.transports.nio;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.transports.framing.MessageWriter;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import io.fizeau.transports.loop.StreamSender;
 import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;

@@ -49,7 +49,7 @@ final class ShmConnection extends PolledConnection {
             final ConnectionHandler handler,
             final @Nullable ShmListener listener,
             final @Nullable ShmConnectRequest request) {
-        super("shm", remoteAddress, node, handler, listener != null);
+        super(remoteAddress, node, handler, listener != null);
         this.node = node;
         this.rings = rings;
         this.sendGuard = rings.sendGuard;

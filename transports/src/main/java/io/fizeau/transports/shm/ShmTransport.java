@@ -6,6 +6,7 @@ import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
@@ -13,7 +14,6 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.loop.BaseTransport;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -33,27 +33,18 @@ public final class ShmTransport extends BaseTransport {
     static final int MAX_MESSAGE_LIMIT_BYTES = 16 << 20;
 
     /** The max message length. */
-    static final Option<Integer> MAX_MESSAGE = Option.bytes(
-            "maxMessage",
-            64 << 10,
-            MIN_MESSAGE_LIMIT_BYTES,
-            MAX_MESSAGE_LIMIT_BYTES,
-            "max message length in bytes, equal on client and server; each of a connection's two rings has eight times this capacity or more");
-
-    /** The connect timeout. */
-    static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
-            "connectTimeout",
-            Duration.ofSeconds(5),
-            Duration.ofMillis(1),
-            Duration.ofMinutes(5),
-            "max time for the listener to accept");
+    static final Option<Integer> MAX_MESSAGE =
+            StandardOptions.maxMessage(64 << 10, MIN_MESSAGE_LIMIT_BYTES, MAX_MESSAGE_LIMIT_BYTES);
 
     /** Covers up to 16 polls between clock reads at 100 ms each, plus the liveness check interval. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** For the service loader. */
     public ShmTransport() {
-        super("shm", "shared memory IPC with two ring buffers per connection", List.of(MAX_MESSAGE, CONNECT_TIMEOUT));
+        super(
+                "shm",
+                "shared memory IPC with two ring buffers per connection",
+                List.of(MAX_MESSAGE, StandardOptions.CONNECT_TIMEOUT));
     }
 
     @Override
@@ -87,7 +78,7 @@ public final class ShmTransport extends BaseTransport {
         }
         final ShmNode node = new ShmNode(
                 settings.get(MAX_MESSAGE),
-                settings.get(CONNECT_TIMEOUT).toNanos(),
+                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos(),
                 self,
                 threadingModeOf(settings),
                 context);

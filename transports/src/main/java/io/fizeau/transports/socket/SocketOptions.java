@@ -3,6 +3,7 @@ package io.fizeau.transports.socket;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.transports.framing.Framing;
 import java.io.IOException;
 import java.net.SocketOption;
@@ -40,20 +41,7 @@ public record SocketOptions(
         int receiveBufferBytes,
         int backlog) {
     /** The max message length. */
-    public static final Option<Integer> MAX_MESSAGE = Option.bytes(
-            "maxMessage",
-            1 << 20,
-            1,
-            Framing.MAX_MESSAGE_BYTES,
-            "max message length in bytes, equal on client and server");
-
-    /** The connect timeout. */
-    public static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
-            "connectTimeout",
-            Duration.ofSeconds(5),
-            Duration.ofMillis(1),
-            Duration.ofMinutes(5),
-            "timeout for a connect, and for an accepted peer's first bytes");
+    public static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(1 << 20, 1, Framing.MAX_MESSAGE_BYTES);
 
     /** The timeout for a stalled partial message. */
     public static final Option<Duration> MESSAGE_TIMEOUT = Option.duration(
@@ -64,31 +52,31 @@ public record SocketOptions(
             "timeout for an accepted peer to complete a partial message, or to send another 64 KiB of it");
 
     /** The max time to detect an unreachable host. */
-    public static final Option<Duration> LIVENESS = Option.duration(
-            "liveness",
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(3),
-            Duration.ofHours(1),
-            "max time for TCP keepalive to detect that an idle peer's host is unreachable, in whole seconds");
+    public static final Option<Duration> LIVENESS =
+            StandardOptions.liveness(Duration.ofSeconds(10), Duration.ofSeconds(3), Duration.ofHours(1));
 
     /** TCP_NODELAY. */
     public static final Option<Boolean> NO_DELAY =
             Option.flag("noDelay", true, "TCP_NODELAY: disables Nagle's algorithm");
 
     /** SO_SNDBUF. */
-    public static final Option<Integer> SEND_BUFFER =
-            Option.bytes("sendBuffer", 0, 0, 1 << 30, "SO_SNDBUF in bytes, 0 for the system default");
+    public static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(0);
 
     /** SO_RCVBUF. */
-    public static final Option<Integer> RECEIVE_BUFFER =
-            Option.bytes("receiveBuffer", 0, 0, 1 << 30, "SO_RCVBUF in bytes, 0 for the system default");
+    public static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(0);
 
     /** The listen backlog. */
-    public static final Option<Integer> BACKLOG =
-            Option.integer("backlog", 1024, 1, 65_535, "listen backlog, capped by net.core.somaxconn");
+    public static final Option<Integer> BACKLOG = StandardOptions.backlog(1024);
 
     private static final List<Option<?>> ALL = List.of(
-            MAX_MESSAGE, CONNECT_TIMEOUT, MESSAGE_TIMEOUT, LIVENESS, NO_DELAY, SEND_BUFFER, RECEIVE_BUFFER, BACKLOG);
+            MAX_MESSAGE,
+            StandardOptions.CONNECT_TIMEOUT,
+            MESSAGE_TIMEOUT,
+            LIVENESS,
+            NO_DELAY,
+            SEND_BUFFER,
+            RECEIVE_BUFFER,
+            BACKLOG);
 
     private static final int MAX_KEEPALIVE_PROBES = 5;
 
@@ -109,7 +97,7 @@ public record SocketOptions(
         return new SocketOptions(
                 settings.get(MAX_MESSAGE),
                 CommonOptions.batchBytes(settings),
-                settings.get(CONNECT_TIMEOUT).toNanos(),
+                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos(),
                 Duration.ofSeconds(settings.get(LIVENESS).toSeconds()).toNanos(),
                 settings.get(NO_DELAY),
                 settings.get(SEND_BUFFER),

@@ -6,6 +6,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.Guarantees;
@@ -40,8 +41,7 @@ public final class UdsTransport extends BaseTransport {
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Unlike TCP, a connect fails immediately if the backlog is full, so the default is the usual system maximum. */
-    private static final Option<Integer> BACKLOG = Option.integer(
-            "backlog", 4096, 1, 65_535, "listen backlog, capped by net.core.somaxconn; excess connects are refused");
+    private static final Option<Integer> BACKLOG = StandardOptions.backlog(4096);
 
     /** For the service loader. */
     public UdsTransport() {
@@ -53,7 +53,7 @@ public final class UdsTransport extends BaseTransport {
                         BlockingStack.READ_TIMEOUT,
                         ThreadKind.THREADS,
                         SocketOptions.MAX_MESSAGE,
-                        SocketOptions.CONNECT_TIMEOUT,
+                        StandardOptions.CONNECT_TIMEOUT,
                         SocketOptions.MESSAGE_TIMEOUT,
                         SocketOptions.SEND_BUFFER,
                         BACKLOG));
@@ -107,7 +107,7 @@ public final class UdsTransport extends BaseTransport {
         final int maxMessageBytes = settings.get(SocketOptions.MAX_MESSAGE);
         final int batchBytes = CommonOptions.batchBytes(settings);
         final long connectTimeoutNs =
-                settings.get(SocketOptions.CONNECT_TIMEOUT).toNanos();
+                settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos();
         final long messageTimeoutNs =
                 settings.get(SocketOptions.MESSAGE_TIMEOUT).toNanos();
         if (isBlocking(settings)) {

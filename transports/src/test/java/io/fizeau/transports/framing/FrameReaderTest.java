@@ -2,11 +2,11 @@ package io.fizeau.transports.framing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.transports.loop.ConnectionLifecycle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
@@ -16,8 +17,7 @@ import java.util.List;
 
 /** An unreliable transport that sends each message as one UDP datagram. */
 public final class PlainUdp implements Transport {
-    private static final Option<Integer> MAX_MESSAGE =
-            Option.bytes("maxMessage", 65_507, 1, 65_507, "max message length: one datagram");
+    private static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(65_507, 1, 65_507);
 
     @Override
     public String name() {

@@ -1,54 +1,52 @@
 package example;
 
-import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.settings.ThreadingMode;
-import io.fizeau.core.transport.CloseReason;
-import io.fizeau.core.transport.Connection;
-import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
 import java.net.InetSocketAddress;
-import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** A UDP connection: the peer's address, and at most one message that awaits redelivery. */
-final class UdpConnection implements Connection {
+final class UdpConnection extends BaseConnection {
     private static final int NO_PENDING_MESSAGE = -1;
 
-    private final AtomicReference<CloseReason> closeReason = new AtomicReference<>();
     private final MutableDirectBuffer pending = new ExpandableArrayBuffer();
     private final UdpSocket socket;
     private final InetSocketAddress peer;
     private int pendingBytes = NO_PENDING_MESSAGE; // written by the polling thread
-    private Object attachment; // written by the handler's owner
 
-    UdpConnection(UdpSocket socket, InetSocketAddress peer) {
+    UdpConnection(
+            UdpSocket socket,
+            InetSocketAddress peer,
+            ConnectionHandler handler,
+            ErrorHandler errors,
+            boolean isAccepted) {
+        super(HostPort.of(peer), ThreadingMode.CALLER, socket.maxMessageBytes(), handler, errors, isAccepted);
         this.socket = socket;
         this.peer = peer;
     }
 
-    InetSocketAddress peer() {
-        return peer;
-    }
-
-    boolean markClosed(CloseReason reason) {
-        return closeReason.compareAndSet(null, reason);
+    void open() {
+        lifecycle.open();
     }
 
     void onDatagram(DirectBuffer message, int length) {
         if (pendingBytes != NO_PENDING_MESSAGE) {
             return; // no flow control: drop datagrams while a redelivery is pending
         }
-        if (!socket.deliver(this, message, length)) {
+        if (!lifecycle.deliver(message, 0, length)) {
             pending.putBytes(0, message, 0, length);
             pendingBytes = length;
         }
     }
 
     int redeliver() {
-        if (pendingBytes == NO_PENDING_MESSAGE || !socket.deliver(this, pending, pendingBytes)) {
+        if (pendingBytes == NO_PENDING_MESSAGE || !lifecycle.deliver(pending, 0, pendingBytes)) {
             return 0;
         }
         pendingBytes = NO_PENDING_MESSAGE;
@@ -57,59 +55,24 @@ final class UdpConnection implements Connection {
 
     @Override
     public SendStatus send(DirectBuffer buffer, int offset, int length) {
-        if (closeReason.get() != null) {
-            return SendStatus.CLOSED;
+        if (!lifecycle.isOpen()) {
+            return lifecycle.notOpenStatus();
         }
-        return length > socket.maxMessageBytes() ? SendStatus.TOO_LONG : socket.send(peer, buffer, offset, length);
+        return length > maxMessageBytes() ? SendStatus.TOO_LONG : socket.send(peer, buffer, offset, length);
     }
 
     @Override
     public SendStatus flush() {
-        return closeReason.get() == null ? SendStatus.ACCEPTED : SendStatus.CLOSED;
+        return lifecycle.isOpen() ? SendStatus.ACCEPTED : lifecycle.notOpenStatus();
     }
 
     @Override
     public int poll(int limit) {
-        return closeReason.get() == null ? socket.poll(limit) : 0;
+        return lifecycle.isOpen() ? socket.poll(limit) : 0;
     }
 
     @Override
-    public ConnectionState state() {
-        return closeReason.get() == null ? ConnectionState.OPEN : ConnectionState.CLOSED;
-    }
-
-    @Override
-    public CloseReason closeReason() {
-        return closeReason.get();
-    }
-
-    @Override
-    public ThreadingMode threadingMode() {
-        return ThreadingMode.CALLER;
-    }
-
-    @Override
-    public int maxMessageBytes() {
-        return socket.maxMessageBytes();
-    }
-
-    @Override
-    public Address remoteAddress() {
-        return HostPort.of(peer);
-    }
-
-    @Override
-    public void attach(Object newAttachment) {
-        attachment = newAttachment;
-    }
-
-    @Override
-    public Object attachment() {
-        return attachment;
-    }
-
-    @Override
-    public void close() {
-        socket.closeConnection(this, CloseReason.LOCAL);
+    protected void release() {
+        socket.remove(peer);
     }
 }

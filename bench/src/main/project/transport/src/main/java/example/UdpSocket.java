@@ -3,9 +3,7 @@ package example;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.ThreadingMode;
-import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.SendStatus;
 import java.io.IOException;
@@ -51,11 +49,9 @@ final class UdpSocket implements Listener {
     }
 
     UdpConnection openConnection(SocketAddress peer) {
-        UdpConnection connection = new UdpConnection(this, (InetSocketAddress) peer);
+        UdpConnection connection = new UdpConnection(this, (InetSocketAddress) peer, handler, errors, isAccepting);
         peers.put(peer, connection);
-        synchronized (connection) {
-            handler.onOpen(connection); // there is no handshake to wait for
-        }
+        connection.open(); // there is no handshake to wait for
         return connection;
     }
 
@@ -101,29 +97,8 @@ final class UdpSocket implements Listener {
         }
     }
 
-    // Lock the connection around each callback, so that a close from another thread cannot overlap it.
-    boolean deliver(UdpConnection connection, DirectBuffer buffer, int length) {
-        synchronized (connection) {
-            if (connection.closeReason() != null) {
-                return true; // closed by another thread: no callback may follow onClosed
-            }
-            try {
-                return handler.onMessage(connection, buffer, 0, length) == Delivery.CONSUMED;
-            } catch (RuntimeException e) {
-                errors.onError(e);
-                closeConnection(connection, CloseReason.FAILED);
-                return true;
-            }
-        }
-    }
-
-    void closeConnection(UdpConnection connection, CloseReason reason) {
-        if (connection.markClosed(reason)) {
-            peers.remove(connection.peer());
-            synchronized (connection) {
-                handler.onClosed(connection, reason);
-            }
-        }
+    void remove(InetSocketAddress peer) {
+        peers.remove(peer);
         if (!isAccepting && peers.isEmpty()) {
             UdpNode.closeQuietly(channel);
         }

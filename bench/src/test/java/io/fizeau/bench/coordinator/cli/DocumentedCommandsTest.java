@@ -5,11 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.core.settings.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -29,6 +36,8 @@ class DocumentedCommandsTest {
     private static final Pattern INLINE_CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern GENERATED_TABLE = Pattern.compile("<!-- fizeau: (.*?) -->");
     private static final Pattern COMMAND = Pattern.compile("(?m)(?:^|[\\s/($])fizeau +((?:--)?[a-z].*?)(?=, |$)");
+    private static final Pattern SPEC = Pattern.compile("([a-z][a-z0-9-]*)\\?(\\w+=[\\w=&.:-]*)");
+    private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|[^\\s'\"])+");
     private static final Pattern END_OF_COMMAND = Pattern.compile("[|&;<>].*|\\d>.*|\\.\\.\\.");
     private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z][A-Z_,.]*|\\$.*");
@@ -49,6 +58,33 @@ class DocumentedCommandsTest {
     @MethodSource("pages")
     void shouldParseTheCommandsOfAPage(Path page) throws IOException {
         assertThat(errorsInMarkdown(Files.readString(page))).as(page.toString()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldNameOnlyExistingOptionsInSpecs(Path page) throws IOException {
+        assertThat(unknownOptions(Files.readString(page))).as(page.toString()).isEmpty();
+    }
+
+    @Test
+    void shouldDetectStaleOptions() {
+        assertThat(unknownOptions("`aeron-udp?mtu=8k&window=1m+raft?size=3`, `my-wire?size=3`"))
+                .containsExactly("aeron-udp?window", "raft?size");
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldLinkToExistingFilesAndHeadings(Path page) throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {
+            Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+            if (!Files.exists(target)
+                    || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+                broken.add(link.group());
+            }
+        }
+
+        assertThat(broken).as(page.toString()).isEmpty();
     }
 
     @Test
@@ -89,7 +125,38 @@ class DocumentedCommandsTest {
         assertThat(errorsInMarkdown(markdown.replace('~', '\n'))).hasSize(errorCount);
     }
 
-    private List<String> errorsInMarkdown(String markdown) {
+    /** Returns the options in specs that a built-in transport or layer lacks. */
+    private static List<String> unknownOptions(String text) {
+        Transports registry = Transports.installed();
+        Map<String, List<Option<?>>> options = new HashMap<>();
+        registry.layers().forEach((name, layer) -> options.put(name, layer.options()));
+        registry.transports()
+                .forEach((name, transport) -> options.put(
+                        name,
+                        Stream.concat(transport.options().stream(), CommonOptions.all().stream())
+                                .toList()));
+        return SPEC.matcher(text)
+                .results()
+                .filter(spec -> options.containsKey(spec.group(1)))
+                .flatMap(spec -> Stream.of(spec.group(2).split("&", -1))
+                        .map(option -> option.replaceFirst("=.*", ""))
+                        .filter(name -> options.get(spec.group(1)).stream()
+                                .noneMatch(option -> option.name().equals(name)))
+                        .map(name -> spec.group(1) + '?' + name))
+                .toList();
+    }
+
+    /** Returns the anchors that GitHub derives from the headings of a page. */
+    private static List<String> anchors(Path page) throws IOException {
+        return Files.readAllLines(page).stream()
+                .filter(line -> line.startsWith("#"))
+                .map(line ->
+                        line.replaceAll("^#+ |[^\\w -]", "").replace(' ', '-').toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private List<String> errorsInMarkdown(String page) {
+        String markdown = page.replaceAll("(?m)^Usage: fizeau .*", "");
         Stream<String> examples = Stream.concat(
                 FENCED_BLOCK.matcher(markdown).results().map(MatchResult::group),
                 GENERATED_TABLE.matcher(markdown).results().map(match -> "fizeau " + match.group(1)));

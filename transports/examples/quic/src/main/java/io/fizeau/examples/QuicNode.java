@@ -93,7 +93,7 @@ final class QuicNode extends CallbackNode {
 
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
-        final QuicChannel channel = new QuicChannel(hostPort(address), handler);
+        final QuicChannel channel = new QuicChannel(hostPort(address), handler, false);
         channel.start(channel::connect);
         return add(channel);
     }
@@ -131,8 +131,8 @@ final class QuicNode extends CallbackNode {
         private volatile boolean isReaderDone; // written by the reader thread
         private volatile @Nullable QuicConnection quic; // written by the connecting or accepting thread
 
-        QuicChannel(final HostPort peer, final ConnectionHandler handler) {
-            super(handler, context.errors());
+        QuicChannel(final HostPort peer, final ConnectionHandler handler, final boolean isAccepted) {
+            super(peer, QuicTransport.MAX_MESSAGE_BYTES, handler, context.errors(), isAccepted);
             this.peer = peer;
             channels.add(this);
         }
@@ -265,16 +265,6 @@ final class QuicNode extends CallbackNode {
         protected void disconnect() {
             outgoing.offer(CLOSE_SENTINEL); // the queue always has spare capacity for it
         }
-
-        @Override
-        public int maxMessageBytes() {
-            return QuicTransport.MAX_MESSAGE_BYTES;
-        }
-
-        @Override
-        public Address remoteAddress() {
-            return peer;
-        }
     }
 
     /** A listener over the library's server connector. */
@@ -319,7 +309,7 @@ final class QuicNode extends CallbackNode {
                 public void acceptPeerInitiatedStream(final QuicStream stream) {
                     if (isAccepting) {
                         accepted.incrementAndGet();
-                        add(new QuicChannel(address, handler)).accept(connection, stream);
+                        add(new QuicChannel(address, handler, true)).accept(connection, stream);
                     } else {
                         connection.close();
                     }

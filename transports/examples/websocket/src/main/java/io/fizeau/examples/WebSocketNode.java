@@ -116,18 +116,16 @@ final class WebSocketNode extends CallbackNode {
 
         private final WebSocketImpl socket;
         private final WebSocketListener socketListener;
-        private final Address peer;
 
         WebSocketConnection(
                 final WebSocket socket,
                 final WebSocketListener socketListener,
                 final Address peer,
                 final ConnectionHandler handler,
-                final ErrorHandler errors) {
-            super(handler, errors);
+                final ErrorHandler errors, final boolean isAccepted) {
+            super(peer, WebSocketTransport.MAX_MESSAGE_BYTES, handler, errors, isAccepted);
             this.socket = (WebSocketImpl) socket;
             this.socketListener = socketListener;
-            this.peer = peer;
         }
 
         @Override
@@ -160,16 +158,6 @@ final class WebSocketNode extends CallbackNode {
         protected void disconnect() {
             socket.close();
         }
-
-        @Override
-        public int maxMessageBytes() {
-            return WebSocketTransport.MAX_MESSAGE_BYTES;
-        }
-
-        @Override
-        public Address remoteAddress() {
-            return peer;
-        }
     }
 
     /** The library's client, which has one connection, a reader thread and a writer thread. */
@@ -182,7 +170,7 @@ final class WebSocketNode extends CallbackNode {
             setDaemon(true);
             setTcpNoDelay(true);
             setConnectionLostTimeout(0);
-            connection = new WebSocketConnection(getConnection(), this, address, handler, errors);
+            connection = new WebSocketConnection(getConnection(), this, address, handler, errors, false);
         }
 
         @Override
@@ -250,7 +238,7 @@ final class WebSocketNode extends CallbackNode {
         @Override
         public void onOpen(final WebSocket socket, final ClientHandshake handshake) {
             final WebSocketConnection connection = new WebSocketConnection(
-                    socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, errors);
+                    socket, this, HostPort.of(socket.getRemoteSocketAddress()), handler, errors, true);
             socket.setAttachment(connection);
             accepted.incrementAndGet();
             connection.enqueueOpen();

@@ -183,17 +183,15 @@ final class ZeroMqNode extends CallbackNode {
     private final class ZeroMqConnection extends CallbackConnection {
         private final ZMQ.Socket socket;
         private final byte @Nullable [] identity;
-        private final Address peer;
 
         ZeroMqConnection(
                 final ZMQ.Socket socket,
                 final byte @Nullable [] identity,
                 final Address peer,
                 final ConnectionHandler handler) {
-            super(handler, errors);
+            super(peer, ZeroMqTransport.MAX_MESSAGE_BYTES, handler, errors, identity != null);
             this.socket = socket;
             this.identity = identity;
-            this.peer = peer;
         }
 
         @Override
@@ -244,16 +242,6 @@ final class ZeroMqNode extends CallbackNode {
                     socket.close();
                 }
             }
-        }
-
-        @Override
-        public int maxMessageBytes() {
-            return ZeroMqTransport.MAX_MESSAGE_BYTES;
-        }
-
-        @Override
-        public Address remoteAddress() {
-            return peer;
         }
     }
 }

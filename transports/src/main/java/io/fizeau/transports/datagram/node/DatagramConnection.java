@@ -1,6 +1,7 @@
 package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -10,8 +11,6 @@ import io.fizeau.transports.datagram.session.AcceptedSessionHandler;
 import io.fizeau.transports.datagram.session.DatagramSession;
 import io.fizeau.transports.datagram.session.Deadlines;
 import io.fizeau.transports.datagram.session.ReliabilityProtocol;
-import io.fizeau.transports.loop.ConnectionLifecycle;
-import io.fizeau.transports.loop.LifecycleConnection;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
@@ -21,12 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Adapts a session to the connection SPI. Session callbacks arrive with the socket lock held; the lock is released
  * while the user's handler runs. The flags are confined to the polling thread.
  */
-final class DatagramConnection extends LifecycleConnection implements AcceptedSessionHandler {
+final class DatagramConnection extends BaseConnection implements AcceptedSessionHandler {
     private final DatagramNode node;
     private final DatagramLoop loop;
     final NodeSocket socket;
     private final ConnectionHandler handler;
-    private final ConnectionLifecycle lifecycle;
     private final boolean hasInternalThread;
     private final boolean flushesAfterCallbacks;
     private final AtomicLong nextDeadlineNs =
@@ -42,14 +40,19 @@ final class DatagramConnection extends LifecycleConnection implements AcceptedSe
             final HostPort remote,
             final ConnectionHandler handler,
             final boolean isAccepted) {
-        super(node.transport, remote, node.threadingMode, node.options.session().maxMessageBytes());
+        super(
+                remote,
+                node.threadingMode,
+                node.options.session().maxMessageBytes(),
+                handler,
+                node.context.errors(),
+                isAccepted);
         this.node = node;
         this.loop = node.loop;
         this.socket = socket;
         this.handler = handler;
         this.hasInternalThread = node.threadingMode == ThreadingMode.INTERNAL;
         this.flushesAfterCallbacks = hasInternalThread && node.options.session().isBatched();
-        this.lifecycle = new ConnectionLifecycle(this, handler, node.context.errors(), this::release, !isAccepted);
     }
 
     @Override
@@ -237,13 +240,9 @@ final class DatagramConnection extends LifecycleConnection implements AcceptedSe
         }
     }
 
-    private void release() {
+    @Override
+    protected void release() {
         socket.onConnectionClosed(this);
         node.remove(this);
-    }
-
-    @Override
-    protected ConnectionLifecycle lifecycle() {
-        return lifecycle;
     }
 }

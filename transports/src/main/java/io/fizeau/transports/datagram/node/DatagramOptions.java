@@ -4,6 +4,7 @@ import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 import io.fizeau.transports.datagram.session.SessionSettings;
 import java.io.IOException;
@@ -26,49 +27,22 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
     private static final int MIN_DERIVED_WINDOW = 16;
 
     /** The max message length, for protocols that fragment. */
-    static final Option<Integer> MAX_MESSAGE =
-            Option.bytes("maxMessage", 64 << 10, 1, 1 << 20, "max message length in bytes; must match the peer");
+    static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(64 << 10, 1, 1 << 20);
 
     /** The max datagram length. */
-    static final Option<Integer> MTU = Option.bytes(
-            "mtu",
-            1472,
-            256,
-            MAX_MTU_BYTES,
-            "max UDP payload in bytes, excluding IP and UDP headers; must match the peer");
+    static final Option<Integer> MTU = StandardOptions.mtu(1472, 256, MAX_MTU_BYTES);
 
     /** The window size, for protocols with more than one datagram in flight. */
     static final Option<Integer> WINDOW = Option.integer(
             "windowDatagrams", 128, 2, 16_384, "send and receive window in datagrams; must match the peer");
 
-    static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
-            "connectTimeout",
-            Duration.ofSeconds(5),
-            Duration.ofMillis(1),
-            Duration.ofMinutes(5),
-            "timeout for establishing a connection");
-
     /** The idle timeout that detects a dead peer. */
-    static final Option<Duration> LIVENESS = Option.duration(
-            "liveness",
-            Duration.ofSeconds(5),
-            Duration.ofMillis(500),
-            Duration.ofHours(1),
-            "idle timeout after which a peer that ignores keep-alive probes is considered lost");
+    static final Option<Duration> LIVENESS =
+            StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofMillis(500), Duration.ofHours(1));
 
-    static final Option<Integer> RECEIVE_BUFFER = Option.bytes(
-            "receiveBuffer",
-            2 << 20,
-            0,
-            1 << 30,
-            "SO_RCVBUF in bytes, 0 for the system default; capped by net.core.rmem_max");
+    static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(2 << 20);
 
-    static final Option<Integer> SEND_BUFFER = Option.bytes(
-            "sendBuffer",
-            2 << 20,
-            0,
-            1 << 30,
-            "SO_SNDBUF in bytes, 0 for the system default; capped by net.core.wmem_max");
+    static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(2 << 20);
 
     /** The receive window in datagrams for protocols without a window option. */
     private static final int FIXED_WINDOW = 32;
@@ -83,7 +57,7 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
         if (isWindowed) {
             all.add(WINDOW);
         }
-        all.addAll(List.of(CONNECT_TIMEOUT, LIVENESS, RECEIVE_BUFFER, SEND_BUFFER));
+        all.addAll(List.of(StandardOptions.CONNECT_TIMEOUT, LIVENESS, RECEIVE_BUFFER, SEND_BUFFER));
         return List.copyOf(all);
     }
 
@@ -110,7 +84,7 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
                         isWindowed ? settings.get(WINDOW) : FIXED_WINDOW,
                         settings.get(CommonOptions.SENDS) == SendMode.BATCHED,
                         true,
-                        settings.get(CONNECT_TIMEOUT).toNanos(),
+                        settings.get(StandardOptions.CONNECT_TIMEOUT).toNanos(),
                         settings.get(LIVENESS).toNanos()),
                 settings.get(RECEIVE_BUFFER),
                 settings.get(SEND_BUFFER));

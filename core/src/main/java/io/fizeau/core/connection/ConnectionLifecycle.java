@@ -1,12 +1,14 @@
-package io.fizeau.transports.loop;
+package io.fizeau.core.connection;
 
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -93,11 +95,11 @@ public final class ConnectionLifecycle {
     }
 
     /**
-     * Returns the status of a send on a connection that is not open: {@link SendStatus#NOT_CONNECTED} while connecting,
-     * otherwise {@link SendStatus#CLOSED}.
+     * Returns the status of a send that found the connection not open: {@link SendStatus#CLOSED} if it is closed, otherwise
+     * {@link SendStatus#NOT_CONNECTED}, even if the polling thread has opened it since.
      */
     public SendStatus notOpenStatus() {
-        return (word & STATE_MASK) == CONNECTING ? SendStatus.NOT_CONNECTED : SendStatus.CLOSED;
+        return isClosed() ? SendStatus.CLOSED : SendStatus.NOT_CONNECTED;
     }
 
     /** Returns the reason of the first close, or null if not closed. */
@@ -141,6 +143,26 @@ public final class ConnectionLifecycle {
     }
 
     /**
+     * Delivers one message as a batch of its own. Called by the polling thread. If the handler throws, the connection fails.
+     *
+     * @return false if the handler returned {@link Delivery#RETRY}; true if it consumed the message, or if the message was
+     *     discarded because the connection is not open.
+     */
+    public boolean deliver(final DirectBuffer buffer, final int offset, final int length) {
+        if (!beginDelivery()) {
+            return true;
+        }
+        try {
+            return handler.onMessage(connection, buffer, offset, length) == Delivery.CONSUMED;
+        } catch (final Throwable t) {
+            fail(t);
+            return true;
+        } finally {
+            endDelivery();
+        }
+    }
+
+    /**
      * Closes the connection after a local failure.
      *
      * @param failure the cause. It goes to the error handler, unless it is an exception on an already closed
@@ -168,7 +190,11 @@ public final class ConnectionLifecycle {
                 return false;
             }
         } while (!WORD.compareAndSet(this, current, CLOSED | (reason.ordinal() << REASON_SHIFT)));
-        release.run();
+        try {
+            release.run();
+        } catch (final RuntimeException e) {
+            errorHandler.onError(e);
+        }
         // If a callback is running, the CAS in endDelivery() fails and the polling thread notifies the handler.
         final boolean shouldNotify = (current & STATE_MASK) == OPEN || notifyIfNeverOpened;
         if ((current & IN_CALLBACK) == 0 && shouldNotify) {

@@ -1,4 +1,4 @@
-package io.fizeau.transports.loop;
+package io.fizeau.core.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -75,6 +76,42 @@ class ConnectionLifecycleTest {
         assertThat(lifecycle.closeReason()).isEqualTo(CloseReason.FAILED);
         assertThat(errors).containsExactly(failure);
         assertThat(events).containsExactly("open", "release", "closed FAILED");
+    }
+
+    @Test
+    void shouldNotReportClosedToASendThatRacedWithOpen() {
+        lifecycle.open();
+
+        assertThat(lifecycle.notOpenStatus()).isEqualTo(SendStatus.NOT_CONNECTED);
+    }
+
+    @Test
+    void shouldNotifyCloseWhenReleaseThrows() {
+        final RuntimeException failure = new RuntimeException("on purpose");
+        final Runnable release = () -> {
+            throw failure;
+        };
+
+        new ConnectionLifecycle(null, handler, errors::add, release, true).close(CloseReason.LOCAL);
+
+        assertThat(errors).containsExactly(failure);
+        assertThat(events).containsExactly("closed LOCAL");
+    }
+
+    @Test
+    void shouldFailAndDiscardLaterMessagesWhenOnMessageThrows() {
+        final Error failure = new AssertionError("on purpose");
+        final ConnectionHandler throwing = (connection, buffer, offset, length) -> {
+            throw failure;
+        };
+        final ConnectionLifecycle failing = new ConnectionLifecycle(null, throwing, errors::add, () -> {}, true);
+        failing.open();
+
+        assertThat(failing.deliver(null, 0, 0)).isTrue();
+        assertThat(failing.deliver(null, 0, 0)).isTrue();
+
+        assertThat(failing.closeReason()).isEqualTo(CloseReason.FAILED);
+        assertThat(errors).containsExactly(failure);
     }
 
     private final class Recorder implements ConnectionHandler {

@@ -1,0 +1,69 @@
+package io.fizeau.core.settings;
+
+import java.time.Duration;
+
+/**
+ * The options that several transports offer. Each has one name, unit and meaning, so that a value carries over from one
+ * transport to another. A transport chooses only the default and the range that its protocol allows. Unlike
+ * {@link CommonOptions}, an option applies only if the transport lists it. Stateless.
+ */
+public final class StandardOptions {
+    /** The timeout for establishing a connection. */
+    public static final Option<Duration> CONNECT_TIMEOUT = Option.duration(
+            "connectTimeout",
+            Duration.ofSeconds(5),
+            Duration.ofMillis(1),
+            Duration.ofMinutes(5),
+            "timeout for establishing a connection, including its handshake");
+
+    private static final int MAX_SOCKET_BUFFER_BYTES = 1 << 30;
+
+    private StandardOptions() {}
+
+    /** Returns the option {@code liveness}: the max time to detect a dead peer. */
+    public static Option<Duration> liveness(final Duration defaultValue, final Duration min, final Duration max) {
+        return Option.duration(
+                "liveness", defaultValue, min, max, "max time to detect a dead peer; use the same value on both sides");
+    }
+
+    /** Returns the option {@code maxMessage}: the max message length in bytes. */
+    public static Option<Integer> maxMessage(final int defaultBytes, final int minBytes, final int maxBytes) {
+        return Option.bytes(
+                "maxMessage", defaultBytes, minBytes, maxBytes, "max message length; use the same value on both sides");
+    }
+
+    /** Returns the option {@code mtu}: the max length of a datagram or fragment in bytes, without IP and UDP headers. */
+    public static Option<Integer> mtu(final int defaultBytes, final int minBytes, final int maxBytes) {
+        return Option.bytes(
+                "mtu",
+                defaultBytes,
+                minBytes,
+                maxBytes,
+                "max length of a datagram or fragment, without IP and UDP headers; use the same value on both sides");
+    }
+
+    /** Returns the option {@code sendBuffer}: SO_SNDBUF in bytes, where 0 selects the system default. */
+    public static Option<Integer> sendBuffer(final int defaultBytes) {
+        return socketBuffer("sendBuffer", defaultBytes, "SO_SNDBUF", "net.core.wmem_max");
+    }
+
+    /** Returns the option {@code receiveBuffer}: SO_RCVBUF in bytes, where 0 selects the system default. */
+    public static Option<Integer> receiveBuffer(final int defaultBytes) {
+        return socketBuffer("receiveBuffer", defaultBytes, "SO_RCVBUF", "net.core.rmem_max");
+    }
+
+    /** Returns the option {@code backlog}: the length of the accept queue. */
+    public static Option<Integer> backlog(final int defaultValue) {
+        return Option.integer("backlog", defaultValue, 1, 65_535, "listen backlog; capped by net.core.somaxconn");
+    }
+
+    private static Option<Integer> socketBuffer(
+            final String name, final int defaultBytes, final String socketOption, final String sysctl) {
+        return Option.bytes(
+                name,
+                defaultBytes,
+                0,
+                MAX_SOCKET_BUFFER_BYTES,
+                socketOption + ", 0 for the system default; capped by " + sysctl);
+    }
+}
