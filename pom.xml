@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Fizeau</name>
-  <description>Measures what a message transport costs.</description>
+  <description>A JMH benchmark harness for message transports.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -17,7 +17,7 @@
     </license>
   </licenses>
 
-  <!-- Every version and every check is in this file; a module's pom says only what the module needs. -->
+  <!-- This file manages the versions and the checks. A module's pom declares only what that module needs. -->
   <modules>
     <module>core</module>
     <module>transports</module>
@@ -28,28 +28,29 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- A fixed time stamp in every archive: the same sources give the same bytes. -->
+    <!-- A fixed timestamp makes the build reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Agrona reaches into jdk.internal.misc. native.access is filled by the profile for JDK 24 and later. -->
+    <!-- Agrona accesses jdk.internal.misc. The profile native-access sets native.access on JDK 24 and later. -->
     <native.access/>
     <classes>classes</classes>
-    <!-- Set by the profile jcstress-sources in a module that has some. -->
+    <!-- The profile jcstress-sources overrides this in modules that have stress tests. -->
     <jcstress.skip>true</jcstress.skip>
     <jcstress.args>-m quick</jcstress.args>
     <test.jvm.args>-Dfizeau.tck.strict=true --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${native.access}</test.jvm.args>
     <!--
-      For the JVMs of tests, and for those that they start. They live for seconds: only what stays hot for long is worth the optimising
-      compiler. Modules whose tests compute little do without it.
+      JIT options for test JVMs and their child JVMs. These run for seconds, so only very hot code is worth compiling
+      with C2. Modules whose tests are not CPU-bound disable C2.
     -->
     <test.jit>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=120000 -XX:Tier4CompileThreshold=3000000 -XX:Tier4BackEdgeThreshold=8000000</test.jit>
     <!--
-      Test classes run at the same time, each in one of so many JVMs. Not threads of one JVM: the conformance kit counts the
-      threads and descriptors of its process. Not more than two: transports that spin take a processor each.
+      The number of JVMs that run test classes in parallel. Tests cannot run in parallel within one JVM, because the
+      TCK counts the threads and file descriptors of its process. The default is two, because each busy-spinning
+      transport occupies a CPU.
     -->
     <test.forks>2</test.forks>
 
-    <!-- Versions that occur more than once, or that the manifest of a run names. -->
+    <!-- Versions that are used more than once, or recorded in the run manifest. -->
     <protobuf.version>4.36.2</protobuf.version>
     <jmh.version>1.37</jmh.version>
     <aeron.version>1.51.0</aeron.version>
@@ -73,7 +74,7 @@
         <artifactId>fizeau-core</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- The conformance kit: test sources of core, for the tests of a transport and for `fizeau check`. -->
+      <!-- The TCK, built from the test sources of core. Transport tests and `fizeau check` use it. -->
       <dependency>
         <groupId>io.fizeau</groupId>
         <artifactId>fizeau-core</artifactId>
@@ -115,7 +116,7 @@
         <version>1.6.30</version>
       </dependency>
 
-      <!-- Transports. Aeron brings an older Agrona: this line lifts it. -->
+      <!-- Transports. This entry overrides the older Agrona version that Aeron depends on. -->
       <dependency>
         <groupId>org.agrona</groupId>
         <artifactId>agrona</artifactId>
@@ -137,7 +138,7 @@
         <version>${jna.version}</version>
       </dependency>
 
-      <!-- The HTTP transports' server. Jetty logs through SLF4J: without a provider that says so on standard error. -->
+      <!-- The server of the HTTP transports. Jetty uses SLF4J, which warns on stderr if it has no provider. -->
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-server</artifactId>
@@ -159,7 +160,7 @@
         <version>${slf4j.version}</version>
       </dependency>
 
-      <!-- Compression. The old coordinates of LZ4 are a relocation to this one. -->
+      <!-- Compression. The old Maven coordinates of LZ4 relocate to these. -->
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
@@ -190,18 +191,18 @@
         <version>3.3.1</version>
       </dependency>
 
-      <!-- Raft by a library, beside our own. -->
+      <!-- A third-party Raft implementation, for comparison with Fizeau's own. -->
       <dependency>
         <groupId>io.microraft</groupId>
         <artifactId>microraft</artifactId>
         <version>0.7</version>
         <exclusions>
-          <!-- A plugin of its own build, listed as a dependency by mistake. -->
+          <!-- A build plugin that MicroRaft declares as a dependency by mistake. -->
           <exclusion>
             <groupId>net.ju-n.maven.plugins</groupId>
             <artifactId>checksum-maven-plugin</artifactId>
           </exclusion>
-          <!-- Jetty brings a newer one. -->
+          <!-- Jetty depends on a newer version. -->
           <exclusion>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
@@ -209,7 +210,7 @@
         </exclusions>
       </dependency>
 
-      <!-- TLS by BoringSSL, where a spec string says provider=conscrypt. -->
+      <!-- TLS with BoringSSL, selected by provider=conscrypt. -->
       <dependency>
         <groupId>org.conscrypt</groupId>
         <artifactId>conscrypt-openjdk-uber</artifactId>
@@ -247,7 +248,7 @@
         <artifactId>commons-statistics-descriptive</artifactId>
         <version>1.2</version>
       </dependency>
-      <!-- The three above bring two versions of these: one for all. -->
+      <!-- The three artifacts above depend on two versions of commons-numbers. The BOM aligns them. -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-numbers-bom</artifactId>
@@ -266,7 +267,7 @@
         <version>1.0.0</version>
       </dependency>
 
-      <!-- Compiler plugins: processor paths take their versions from here. -->
+      <!-- Compiler plugins: the annotation processor paths use these versions. -->
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_core</artifactId>
@@ -296,7 +297,7 @@
         <artifactId>archunit</artifactId>
         <version>1.5.0</version>
       </dependency>
-      <!-- Apache's reader of Parquet, with what it needs of Hadoop. -->
+      <!-- Apache's Parquet reader, with the Hadoop classes that it needs. -->
       <dependency>
         <groupId>blue.strategic.parquet</groupId>
         <artifactId>parquet-floor</artifactId>
@@ -320,7 +321,7 @@
     <testOutputDirectory>${project.build.directory}/test-${classes}</testOutputDirectory>
     <pluginManagement>
       <plugins>
-        <!-- The default life cycle, pinned: what Maven itself brings depends on who runs it. -->
+        <!-- Pins the plugins of the default lifecycle, whose versions otherwise depend on the Maven version. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
@@ -361,10 +362,10 @@
               <FIZEAU_KEYS>${project.build.directory}/test-keys</FIZEAU_KEYS>
             </environmentVariables>
             <forkCount>${test.forks}</forkCount>
-            <!-- So the longest classes of bench, its suites, do not start last. -->
+            <!-- Prevents the slowest test classes of bench, the suite tests, from starting last. -->
             <runOrder>reversealphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
-            <!-- The classes, not the packaged artifact: in bench and results that is the shaded jar. -->
+            <!-- Tests the classes, because the packaged artifact of bench and results is a shaded jar. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           </configuration>
         </plugin>
@@ -403,7 +404,7 @@
           </configuration>
         </plugin>
 
-        <!-- One runnable jar; a module adds its main class and name. -->
+        <!-- Builds an executable jar. Each module sets the main class and the jar name. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
@@ -423,13 +424,13 @@
               <filter>
                 <artifact>*:*</artifact>
                 <excludes>
-                  <!-- A signature over the original jar is wrong for the merged one. -->
+                  <!-- The signatures of the original jars are invalid for the shaded jar. -->
                   <exclude>META-INF/*.SF</exclude>
                   <exclude>META-INF/*.DSA</exclude>
                   <exclude>META-INF/*.RSA</exclude>
                   <exclude>module-info.class</exclude>
                   <exclude>META-INF/versions/*/module-info.class</exclude>
-                  <!-- Every jar has its own; they only overlap. -->
+                  <!-- Per-jar metadata, which would collide. -->
                   <exclude>META-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/maven/**</exclude>
@@ -492,7 +493,7 @@
   </build>
 
   <profiles>
-    <!-- `-Dfast`: what the launcher builds when a jar is missing. No checks, no tests, and nothing downloaded for them. -->
+    <!-- `-Dfast`: the launcher's build. It skips checks and tests, and does not download their dependencies. -->
     <profile>
       <id>fast</id>
       <activation>
@@ -502,14 +503,14 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <!-- Its own classes: else a build with checks after a fast one finds all compiled and checks nothing. -->
+        <!-- A separate output directory. Otherwise a later full build would skip compilation, and thus its checks. -->
         <classes>classes-fast</classes>
-        <!-- core turns this off again: bench needs the conformance kit from its test sources. -->
+        <!-- core overrides this, because bench needs the TCK from the test sources of core. -->
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
 
-    <!-- `-Dfast=tests`: the first answer. Compiles without checks and runs the unit tests, but not those that compute for seconds. -->
+    <!-- `-Dfast=tests`: compiles without checks and runs the unit tests, except those that take seconds. -->
     <profile>
       <id>fast-tests</id>
       <activation>
@@ -521,13 +522,13 @@
       <properties>
         <skipTests>false</skipTests>
         <maven.test.skip>false</maven.test.skip>
-        <!-- The first is Surefire's default. -->
+        <!-- The first pattern is Surefire's default exclusion. -->
         <surefire.excludes>**/*$*,**/ArchitectureTest*,**/BuildQueryTest*,**/*CalibrationTest*,**/CurvesTest*,**/FlowTest*,**/FuzzTest*,
           **/GoldenOutputTest*,**/ConsensusLatencyModelTest*,**/ExpectedValuesTest*,**/MutantsTest*,**/SpuriousRetransmissionsTest*,**/OpenLoopTest*,**/*SchedulesTest*</surefire.excludes>
       </properties>
     </profile>
 
-    <!-- Everything that can fail a build besides the code itself. On unless -Dfast is given. -->
+    <!-- Static analysis, style checks and integration tests. Active unless -Dfast is given. -->
     <profile>
       <id>checks</id>
       <activation>
@@ -536,7 +537,7 @@
         </property>
       </activation>
       <properties>
-        <!-- Excluded from -Xlint: `processing` complains of annotations that no processor claims, which is most of them. -->
+        <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
         <lint>-Xlint:all,-processing</lint>
         <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
       </properties>
@@ -601,9 +602,9 @@
                     <arg>${lint}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <!-- JDK 21 alone hides type annotations of compiled classes from NullAway without it. -->
+                    <!-- Without this flag, JDK 21 hides the type annotations of compiled classes from NullAway. -->
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <!-- JMH fills a state's parameters, and calls its set-up before anything else. -->
+                    <!-- JMH initialises @State classes: it injects the parameters and calls the @Setup methods. -->
                     <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExternalInitAnnotations=org.openjdk.jmh.annotations.State</arg>
                   </compilerArgs>
                 </configuration>
@@ -615,7 +616,7 @@
                     <arg>${lint}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <!-- A test may pass null on purpose and keep what setUp wrote in a field. -->
+                    <!-- Tests may pass null on purpose, and initialise fields in setUp. -->
                     <arg>${errorprone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
@@ -636,7 +637,7 @@
                   <excludedGroups>alone</excludedGroups>
                 </configuration>
               </execution>
-              <!-- Tests that judge times, or that take most of what the machine has: @Tag("alone"). -->
+              <!-- Timing-sensitive or resource-intensive tests run serially: @Tag("alone"). -->
               <execution>
                 <id>alone</id>
                 <goals>
@@ -645,7 +646,7 @@
                 <configuration>
                   <groups>alone</groups>
                   <forkCount>1</forkCount>
-                  <!-- A class may have tests of both kinds, and so two reports. -->
+                  <!-- A class may have tagged and untagged tests, and therefore two reports. -->
                   <reportNameSuffix>alone</reportNameSuffix>
                 </configuration>
               </execution>
@@ -676,7 +677,7 @@
               <consoleOutput>true</consoleOutput>
               <violationSeverity>warning</violationSeverity>
               <includeTestSourceDirectory>true</includeTestSourceDirectory>
-              <!-- The written sources only, not what annotation processors add to the source roots. -->
+              <!-- Excludes the sources that annotation processors generate. -->
               <sourceDirectories>
                 <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
               </sourceDirectories>
@@ -734,7 +735,7 @@
 
     <!--
       `./mvnw -Dfast -Pjcstress verify` compiles and runs the concurrency stress tests in src/jcstress/java of each module that
-      has them; -Djcstress.args="-m default -t Name" says how thoroughly and which. Reports are in target/jcstress.
+      has them. -Djcstress.args="-m default -t Name" selects the mode and the tests. Reports are in target/jcstress.
     -->
     <profile>
       <id>jcstress-sources</id>
@@ -747,7 +748,7 @@
         <jcstress.skip>false</jcstress.skip>
       </properties>
     </profile>
-    <!-- Transports over other libraries. They are plug-ins, and on no class path of the product. -->
+    <!-- Example plug-ins that adapt third-party libraries. They are not on Fizeau's class path. -->
     <profile>
       <id>examples</id>
       <modules>
@@ -820,7 +821,7 @@
                   <skip>${jcstress.skip}</skip>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
-                  <!-- The results file of jcstress goes where it is started. -->
+                  <!-- jcstress writes its results file to the working directory. -->
                   <workingDirectory>${project.build.directory}</workingDirectory>
                   <commandlineArgs>${test.jvm.args} -cp %classpath org.openjdk.jcstress.Main -r jcstress ${jcstress.args}</commandlineArgs>
                 </configuration>
@@ -831,7 +832,7 @@
       </build>
     </profile>
 
-    <!-- From JDK 24 on native calls (JNA, Aeron) warn without it; before, the option is unknown. -->
+    <!-- Suppresses the warnings of JDK 24 and later about native calls (JNA, Aeron). -->
     <profile>
       <id>native-access</id>
       <activation>

@@ -12,12 +12,12 @@
 
   <artifactId>fizeau-bench</artifactId>
   <name>Fizeau bench</name>
-  <description>JMH suites, the echo server process, the command line that runs them.</description>
+  <description>The JMH suites, the echo server and the command line.</description>
 
   <properties>
-    <!-- No collector: forks inherit these options, and variants select their own. -->
+    <!-- Selects no garbage collector: forks inherit these options, and variants select their own. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <!-- More than elsewhere: tests with several hosts wait for most of their time. -->
+    <!-- Above the default, because the multi-host tests are idle most of the time. -->
     <test.forks>3</test.forks>
   </properties>
 
@@ -41,7 +41,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- For provider=conscrypt: its seven megabytes of native code belong to the jar, so that a run needs nothing else. -->
+    <!-- For provider=conscrypt. The jar bundles its 7 MB of native code to be self-contained. -->
     <dependency>
       <groupId>org.conscrypt</groupId>
       <artifactId>conscrypt-openjdk-uber</artifactId>
@@ -92,7 +92,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- fizeau check runs the conformance kit from the command line, so the kit and JUnit belong to the jar. -->
+    <!-- The jar bundles the TCK and JUnit for `fizeau check`. -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-core</artifactId>
@@ -129,7 +129,7 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
-      <!-- Templates of fizeau new, and what it puts into each project: the Javadoc of the interface, and the Maven wrapper. -->
+      <!-- For `fizeau new`: the project templates, the SPI sources and the Maven wrapper. -->
       <resource>
         <directory>src/main/project</directory>
         <targetPath>io/fizeau/bench/project</targetPath>
@@ -146,7 +146,7 @@
         </includes>
         <targetPath>io/fizeau/bench/project/common</targetPath>
       </resource>
-      <!-- Compiled by the self-test where it runs, if there is a compiler. -->
+      <!-- The self-test compiles this at run time if a C compiler is installed. -->
       <resource>
         <directory>src/main/c</directory>
         <includes>
@@ -160,7 +160,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Named, because javac 23 and later run no processor they merely find on the class path. -->
+          <!-- Declared explicitly, because javac 23 and later do not discover processors on the class path. -->
           <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.openjdk.jmh</groupId>
@@ -174,7 +174,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- A test asks whether a benchmark works, not how fast: another JMH on this machine is no reason to fail. -->
+            <!-- These tests check correctness, not speed, so a concurrent JMH run must not fail them. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>
           </systemPropertyVariables>
         </configuration>
@@ -197,7 +197,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
-          <!-- Classes that are written anew would have everything compiled again. -->
+          <!-- Skips SBE code generation if the schema is unchanged, to avoid a full recompilation. -->
           <execution>
             <id>sbe-is-up-to-date</id>
             <phase>initialize</phase>
@@ -281,7 +281,7 @@
               <mainClass>io.fizeau.bench.jmh.BenchmarksMain</mainClass>
               <manifestEntries>
                 <Multi-Release>true</Multi-Release>
-                <!-- For the JVM started with -jar; JMH's forks take their options from the benchmarks. -->
+                <!-- These apply to `java -jar`. JMH forks take their options from the benchmarks. -->
                 <Add-Opens>java.base/jdk.internal.misc</Add-Opens>
                 <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               </manifestEntries>
@@ -293,7 +293,7 @@
   </build>
 
   <profiles>
-    <!-- `./mvnw -Dfast -Prelease package`: target/fizeau-VERSION.tar.gz, which needs a Java runtime and nothing else. -->
+    <!-- `./mvnw -Dfast -Prelease package` builds target/fizeau-VERSION.tar.gz, which needs only a Java runtime. -->
     <profile>
       <id>release</id>
       <build>

@@ -2,15 +2,15 @@
 <!DOCTYPE suppressions PUBLIC "-//Checkstyle//DTD SuppressionFilter Configuration 1.2//EN"
     "https://checkstyle.org/dtds/suppressions_1_2.dtd">
 <suppressions>
-  <!-- bench and the commands of results talk to a person. ArchUnit holds System.exit to their mains. -->
+  <!-- bench and the results commands print to the console. ArchUnit restricts System.exit to their main classes. -->
   <suppress id="Printing" files="[\\/]bench[\\/]src[\\/]"/>
-  <!-- A process of its own, whose parent reads what it prints. -->
-  <suppress id="Printing" files="[\\/](ClusterNodeProcess|Lifeline)\.java"/>
+  <!-- These run in child processes, whose output the parent reads. -->
+  <suppress id="Printing" files="[\\/](ClusterNodeProcess|HeartbeatInputStream)\.java"/>
   <suppress id="Printing" files="[\\/]io[\\/]fizeau[\\/]results[\\/]cli[\\/]"/>
   <suppress id="Printing" files="[\\/]results[\\/]src[\\/]test[\\/].*Benchmark\.java"/>
   <suppress id="Sleep" files="[\\/]src[\\/]main[\\/]"/>
-  <!-- What a test formats is read by no user. -->
+  <!-- Users do not see the text that tests format. -->
   <suppress id="Locale" files="[\\/]src[\\/](test|jcstress)[\\/]"/>
-  <!-- Tests mirror documented packages, and their names say what they are for. The conformance kit is no mere test. -->
+  <!-- Tests need no Javadoc: they mirror documented packages and have descriptive names. The TCK is public API. -->
   <suppress checks="JavadocPackage|MissingJavadocType" files="[\\/]src[\\/](test|jcstress)[\\/]java[\\/](?!io[\\/]fizeau[\\/]core[\\/]tck[\\/])"/>
 </suppressions>

@@ -12,10 +12,10 @@
 
   <artifactId>fizeau-core</artifactId>
   <name>Fizeau core</name>
-  <description>What a transport is, how load leaves, how latency is recorded, how a link is impaired; the conformance kit.</description>
+  <description>The transport SPI, base classes for transports and layers, and the TCK.</description>
 
   <properties>
-    <!-- Also in a build without tests: the conformance kit is made from the test sources and bench needs it. -->
+    <!-- Always compiles the test sources, because they contain the TCK, which bench needs. -->
     <maven.test.skip>false</maven.test.skip>
   </properties>
 
@@ -33,7 +33,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Runs the kit without a build tool: TckRunner. -->
+    <!-- For TckRunner, which runs the TCK without a build tool. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
@@ -69,7 +69,7 @@
                 <include>META-INF/**</include>
               </includes>
               <excludes>
-                <!-- The kit's own tests. -->
+                <!-- The tests of the TCK itself. -->
                 <exclude>**/*IT.class</exclude>
                 <exclude>**/*IT$*.class</exclude>
               </excludes>

@@ -1,14 +1,14 @@
-"""Fails if a notebook in git holds outputs, or what else makes two people's copies differ. Needs nothing but Python."""
+"""Fails if a notebook has outputs, execution counts, a non-default kernel or long lines. Needs only Python."""
 
 import json
 import pathlib
 import sys
 
-LONGEST_LINE = 100
+LINE_LIMIT = 100
 
 
 def problems(path):
-    """What is wrong with one notebook, a line each."""
+    """Yields one message per problem in the notebook."""
     notebook = json.loads(path.read_text())
     if notebook.get("metadata", {}).get("kernelspec", {}).get("name") != "python3":
         yield "its kernelspec is not python3"
@@ -20,8 +20,8 @@ def problems(path):
         if cell.get("execution_count") is not None:
             yield f"cell {number} has an execution count"
         for line in "".join(cell["source"]).splitlines():
-            if len(line) >= LONGEST_LINE:
-                yield f"cell {number} has a line of {len(line)} characters; HTML clips what is longer than {LONGEST_LINE}"
+            if len(line) >= LINE_LIMIT:
+                yield f"cell {number} has a line of {len(line)} characters; HTML clips lines at {LINE_LIMIT}"
 
 
 def main():

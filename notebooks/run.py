@@ -1,4 +1,4 @@
-"""Executes the notebooks into HTML pages, or opens copies of them in Jupyter. Called by run.sh, which finds a Python for it."""
+"""Executes the notebooks and writes HTML pages, or opens copies in Jupyter. run.sh selects the interpreter."""
 
 import argparse
 import concurrent.futures
@@ -11,24 +11,24 @@ import time
 
 HERE = pathlib.Path(__file__).resolve().parent
 TARGET = HERE / "target"
-CELL_SECONDS = 120
+CELL_TIMEOUT_SECONDS = 120
 
 
-def arguments():
+def parse_arguments():
     parser = argparse.ArgumentParser(
         prog="notebooks/run.sh",
         description="Executes the notebooks on run folders: the committed reference runs, or yours.",
         epilog="Exit status: 0; 1 if a notebook failed; 2 for bad input.",
     )
     parser.add_argument(
-        "what",
+        "targets",
         nargs="*",
         metavar="NOTEBOOK|RUN",
-        help="notebooks by name or by number (02), all if none is named; and run folders, by path or by name",
+        help="notebooks by name or number (02), by default all; and runs by path or by name",
     )
-    parser.add_argument("--runs", metavar="DIR", help="a folder of run folders, such as results/runs")
-    parser.add_argument("--figures", metavar="DIR", help="keep the figures that the docs show as SVG files there")
-    parser.add_argument("--out", metavar="DIR", default=TARGET, help="where the pages go (default: notebooks/target)")
+    parser.add_argument("--runs", metavar="DIR", help="a directory of run folders, such as results/runs")
+    parser.add_argument("--figures", metavar="DIR", help="save the charts as SVG files in this directory")
+    parser.add_argument("--out", metavar="DIR", default=TARGET, help="the output directory (default: notebooks/target)")
     parser.add_argument("--open", action="store_true", help="start Jupyter on copies of the notebooks")
     return parser.parse_args()
 
@@ -38,28 +38,30 @@ def fail(message):
     sys.exit(2)
 
 
-def sort_out(what):
-    """Tells notebooks from runs; whatever is neither ends the program."""
+def split_targets(targets):
+    """Splits the arguments into notebooks and runs. Exits if an argument is neither."""
     import fizeau
 
     notebooks, runs = [], []
-    there = sorted(HERE.glob("[0-9]*.ipynb"))
-    for each in what:
-        stem = pathlib.Path(each).name.removesuffix(".ipynb")
-        named = [n for n in there if n.stem == stem or (stem.isdigit() and n.stem.startswith(f"{int(stem):02d}_"))]
-        if named:
-            notebooks += named
+    available = sorted(HERE.glob("[0-9]*.ipynb"))
+    for target in targets:
+        stem = pathlib.Path(target).name.removesuffix(".ipynb")
+        matches = [
+            n for n in available if n.stem == stem or (stem.isdigit() and n.stem.startswith(f"{int(stem):02d}_"))
+        ]
+        if matches:
+            notebooks += matches
             continue
         try:
-            runs += fizeau.folders(each)
-        except fizeau.Missing as wrong:
-            names = ", ".join(n.stem for n in there)
-            fail(f"'{each}' is neither a notebook ({names}) nor a run: {wrong}")
-    return notebooks or there, runs
+            runs += fizeau.folders(target)
+        except fizeau.Missing as error:
+            names = ", ".join(n.stem for n in available)
+            fail(f"'{target}' is neither a notebook ({names}) nor a run: {error}")
+    return notebooks or available, runs
 
 
-def failing_cell(error, notebook):
-    """What a cell said, without colours and without the frames of what it called."""
+def describe_failure(error, notebook):
+    """Returns the number of the failed cell and the end of its traceback, without ANSI colours."""
     text = re.sub(r"\x1b\[[0-9;]*m", "", str(error))
     lines = text.strip().splitlines()
     cell = next((c for c in notebook.cells if any(o.output_type == "error" for o in c.get("outputs", []))), None)
@@ -67,22 +69,22 @@ def failing_cell(error, notebook):
     return f"cell {number} of {len(notebook.cells)} failed:\n" + "\n".join(f"    {line}" for line in lines[-25:])
 
 
-def timed(path, out):
-    """Returns what execute does, and how many seconds it took."""
+def execute_timed(path, out):
+    """Returns the result of ``execute`` and its duration in seconds."""
     start = time.monotonic()
     problem = execute(path, out)
     return problem, time.monotonic() - start
 
 
 def execute(path, out):
-    """Returns what is wrong with a notebook: None if nothing, else (True, why) if it only lacks runs."""
+    """Executes a notebook. Returns None on success, else (is_missing_data, message)."""
     import nbclient
     import nbconvert
     import nbformat
 
     notebook = nbformat.read(path, as_version=4)
     client = nbclient.NotebookClient(
-        notebook, timeout=CELL_SECONDS, kernel_name="python3", resources={"metadata": {"path": str(HERE)}}
+        notebook, timeout=CELL_TIMEOUT_SECONDS, kernel_name="python3", resources={"metadata": {"path": str(HERE)}}
     )
     problem = None
     try:
@@ -90,77 +92,77 @@ def execute(path, out):
     except nbclient.exceptions.CellExecutionError as error:
         if error.ename == "Missing":
             return True, error.evalue
-        problem = False, failing_cell(error, notebook)
+        problem = False, describe_failure(error, notebook)
     except nbclient.exceptions.CellTimeoutError:
-        problem = False, f"a cell took longer than {CELL_SECONDS} s"
-    # No script from elsewhere: a page opens without a network.
+        problem = False, f"a cell took longer than {CELL_TIMEOUT_SECONDS} s"
+    # Omit external scripts, so that the page works offline.
     exporter = nbconvert.HTMLExporter(mathjax_url="", require_js_url="", jquery_url="")
     page, _ = exporter.from_notebook_node(notebook, {"metadata": {"name": path.stem}})
     (out / f"{path.stem}.html").write_text(re.sub(r'<script src=""></script>\s*', "", page))
     return problem
 
 
-def exported():
-    """Once for all notebooks; what is wrong with the runs is said here."""
+def export_runs():
+    """Exports the runs once for all notebooks. Exits if the export fails."""
     import fizeau
 
     try:
         return fizeau.export(fizeau.folders())
-    except (fizeau.Missing, RuntimeError) as wrong:
-        fail(str(wrong))
+    except (fizeau.Missing, RuntimeError) as error:
+        fail(str(error))
 
 
 def open_copies(notebooks):
-    """Starts Jupyter on copies, so that what a user tries does not end up in git."""
+    """Starts Jupyter on copies, so that experiments do not modify tracked files."""
     copies = TARGET / "open"
     copies.mkdir(parents=True, exist_ok=True)
     for notebook in notebooks:
         if not (copies / notebook.name).exists():
             shutil.copy(notebook, copies)
-    module = "jupyterlab" if _has("jupyterlab") else "notebook"
-    if not _has(module):
-        fail("Jupyter's own pages are missing: apt install jupyter-notebook (or pip install notebook)")
-    print(f"notebooks: copies in {copies}; Ctrl-C ends Jupyter", file=sys.stderr)
+    module = "jupyterlab" if _is_installed("jupyterlab") else "notebook"
+    if not _is_installed(module):
+        fail("the Jupyter web interface is not installed: apt install jupyter-notebook (or pip install notebook)")
+    print(f"notebooks: copies in {copies}; Ctrl-C stops Jupyter", file=sys.stderr)
     root = ["--allow-root"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
     os.execv(sys.executable, [sys.executable, "-m", module, f"--notebook-dir={copies}", *root])
 
 
-def _has(module):
+def _is_installed(module):
     import importlib.util
 
     return importlib.util.find_spec(module) is not None
 
 
 def main():
-    asked = arguments()
+    args = parse_arguments()
     os.environ.setdefault("MPLBACKEND", "agg")
-    notebooks, runs = sort_out(asked.what)
-    if asked.runs:
-        if not pathlib.Path(asked.runs).is_dir():
-            fail(f"--runs {asked.runs}: there is no such folder")
-        runs.append(pathlib.Path(asked.runs).resolve())
+    notebooks, runs = split_targets(args.targets)
+    if args.runs:
+        if not pathlib.Path(args.runs).is_dir():
+            fail(f"--runs {args.runs}: no such directory")
+        runs.append(pathlib.Path(args.runs).resolve())
     if runs:
         os.environ["FIZEAU_RUNS"] = os.pathsep.join(str(pathlib.Path(r).resolve()) for r in runs)
-    if asked.figures:
-        os.environ["FIZEAU_FIGURES"] = str(pathlib.Path(asked.figures).resolve())
-    if asked.open:
+    if args.figures:
+        os.environ["FIZEAU_FIGURES"] = str(pathlib.Path(args.figures).resolve())
+    if args.open:
         del os.environ["MPLBACKEND"]
         open_copies(notebooks)
     del os.environ["MPLBACKEND"]
-    out = pathlib.Path(asked.out)
+    out = pathlib.Path(args.out)
     out.mkdir(parents=True, exist_ok=True)
     failed = 0
-    os.environ["FIZEAU_EXPORTED"] = exported()
-    # One for each processor, because each computes in a process of its own.
+    os.environ["FIZEAU_EXPORTED"] = export_runs()
+    # One thread per CPU: each notebook runs in its own kernel process.
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as executor:
-        executed = executor.map(lambda notebook: timed(notebook, out), notebooks)
+        executed = executor.map(lambda notebook: execute_timed(notebook, out), notebooks)
         for number, notebook in enumerate(notebooks, 1):
             print(f"[{number}/{len(notebooks)}] {notebook.stem} ... ", end="", flush=True)
             problem, seconds = next(executed)
             if problem is None:
                 print(f"{seconds:.0f} s, {out / (notebook.stem + '.html')}", flush=True)
             elif problem[0] and runs:
-                # The user's runs need not hold what each notebook is about.
+                # The user's runs need not contain the data for every notebook.
                 print(f"SKIPPED: {problem[1]}", flush=True)
             else:
                 failed += 1

@@ -12,7 +12,7 @@
 
   <artifactId>fizeau-results</artifactId>
   <name>Fizeau results</name>
-  <description>Reads run folders: statistics, comparison, store, report. Knows files, never a transport.</description>
+  <description>Statistics, comparisons, the store and reports for run folders. Depends on no transport.</description>
 
   <properties>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
@@ -71,7 +71,7 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A second reader of Parquet, so that not only DuckDB reads what DuckDB wrote. -->
+    <!-- An independent Parquet reader, to verify the files that DuckDB writes. -->
     <dependency>
       <groupId>blue.strategic.parquet</groupId>
       <artifactId>parquet-floor</artifactId>
@@ -88,7 +88,7 @@
         <configuration>
           <finalName>results</finalName>
           <filters combine.children="append">
-            <!-- 240 MB for four platforms: the one of this machine lies beside the jar, see below. -->
+            <!-- Native libraries for four platforms (240 MB). The build unpacks this platform's next to the jar. -->
             <filter>
               <artifact>org.duckdb:duckdb_jdbc</artifact>
               <excludes>
@@ -107,7 +107,7 @@
           </transformers>
         </configuration>
       </plugin>
-      <!-- DuckDB loads its native code from beside the jar; from within it, it would unpack 70 MB each time it starts. -->
+      <!-- DuckDB loads its native library from the jar's directory. Otherwise it would extract 70 MB on each start. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -12,10 +12,10 @@
 
   <artifactId>fizeau-transports</artifactId>
   <name>Fizeau transports</name>
-  <description>The built-in transports and what they share.</description>
+  <description>The built-in transports and their shared code.</description>
 
   <properties>
-    <!-- More than elsewhere: the conformance kit waits for half of its time. -->
+    <!-- Above the default, because the TCK is idle half of the time. -->
     <test.forks>4</test.forks>
   </properties>
 
@@ -40,7 +40,7 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
-    <!-- Only for provider=conscrypt; without it that says so, and everything else works. -->
+    <!-- Only for provider=conscrypt, which reports an error if this dependency is missing. -->
     <dependency>
       <groupId>org.conscrypt</groupId>
       <artifactId>conscrypt-openjdk-uber</artifactId>

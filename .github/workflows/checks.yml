@@ -17,13 +17,13 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # 'run --against' finds older revisions
+          fetch-depth: 0 # 'run --against' needs the history
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: '17'
           cache: maven
-      # As root, because the tests make network namespaces. It installs what it needs.
+      # Runs as root, because the tests create network namespaces. The script installs its prerequisites.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
   archive:

@@ -14,7 +14,7 @@
   <artifactId>fizeau-examples</artifactId>
   <packaging>pom</packaging>
   <name>Fizeau examples</name>
-  <description>Transports over other libraries, as plug-ins: no part of the product.</description>
+  <description>Example plug-ins that adapt third-party libraries. They are not part of Fizeau.</description>
 
   <modules>
     <module>zeromq</module>
@@ -23,7 +23,7 @@
   </modules>
 
   <properties>
-    <!-- Also with -Dfast: where Fizeau looks in a Maven project. -->
+    <!-- Fizeau loads a plug-in from target/classes, so -Dfast must not change the directory. -->
     <classes>classes</classes>
   </properties>
 
@@ -37,7 +37,7 @@
 
   <build>
     <plugins>
-      <!-- Tells Fizeau which libraries to load with the classes. -->
+      <!-- Writes the runtime class path, from which Fizeau loads the plug-in's dependencies. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

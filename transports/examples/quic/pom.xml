@@ -14,7 +14,7 @@
   <name>Fizeau example quic</name>
 
   <dependencies>
-    <!-- For the key directory. -->
+    <!-- For KeyDirectory. -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-transports</artifactId>

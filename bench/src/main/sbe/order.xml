@@ -16,7 +16,7 @@
   <sbe:message name="Order" id="1">
     <field name="id" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
-    <field name="symbol" id="3" type="int64" description="eight ASCII characters, the first one lowest"/>
+    <field name="symbol" id="3" type="int64" description="eight ASCII characters, the first in the least significant byte"/>
     <field name="price" id="4" type="int64"/>
     <field name="account" id="5" type="int32"/>
     <field name="quantity" id="6" type="int32"/>

@@ -1,9 +1,15 @@
 #!/bin/sh
-# Hosts for a test: network namespaces with a bridge between them, a file system of their own for what matters, and sshd.
-#   boxes.sh start DIR COUNT     boxes.sh stop DIR     boxes.sh cut DIR BOX     boxes.sh kill DIR BOX     boxes.sh pids DIR BOX
-#   boxes.sh slurm DIR COUNT     after start: makes a cluster of them          boxes.sh hurry DIR BOX     boxes.sh drained DIR
-# Box 0 is the one of the user, where commands run: nsenter --net=/run/netns/NAME-0. NAME is the last part of DIR.
-# $DIR/boxN.sh, if it is there, runs in the mount namespace of box N before its sshd starts.
+# Emulates hosts ("boxes") for tests. Each is a network namespace on a shared bridge, with private mounts and an sshd.
+#   boxes.sh start DIR COUNT   starts COUNT boxes
+#   boxes.sh stop DIR          stops all boxes
+#   boxes.sh cut DIR BOX       disconnects a box from the network
+#   boxes.sh kill DIR BOX      kills all processes of a box
+#   boxes.sh pids DIR BOX      prints the command lines of a box's processes, except sshd
+#   boxes.sh slurm DIR COUNT   starts a Slurm cluster on the running boxes
+#   boxes.sh hurry DIR BOX     skips Slurm's delays after the failure of a box
+#   boxes.sh drained DIR       succeeds if the Slurm queue is empty
+# Box 0 is the user's host, where commands run: nsenter --net=/run/netns/NAME-0. NAME is the last part of DIR.
+# $DIR/boxN.sh, if it exists, runs in the mount namespace of box N before its sshd starts.
 # Each box has its own /tmp, which is $DIR/tmpN. DIR must be directly in /tmp.
 set -eu
 command=$1
@@ -54,7 +60,8 @@ Host *
 EOF
         ;;
     slurm)
-        # One cluster: box 0 controls, the others are its nodes. By the settings of Slurm's own guide for machines without systemd.
+        # Box 0 is the controller, and the others are compute nodes. The settings follow Slurm's guide for hosts without
+        # systemd.
         mkdir -p "$dir/state" "$dir/munge" "$dir/logs"
         head -c 1024 /dev/urandom >"$dir/munge/key"
         chmod 0400 "$dir/munge/key"
@@ -94,7 +101,7 @@ EOF
         done
         ;;
     hurry)
-        # Skips two waits of Slurm: SlurmdTimeout for box $3, once its job has ended, and the delay of a requeued job.
+        # Skips two delays: SlurmdTimeout for box $3 once its job has ended, and the start delay of a requeued job.
         export SLURM_CONF="$dir/slurm.conf"
         if nsenter --net="/run/netns/$name-0" sinfo --noheader --nodes="box$3" --format=%T | grep -q completing; then
             nsenter --net="/run/netns/$name-0" scontrol update "node=box$3" State=DOWN Reason=killed || true
@@ -103,7 +110,7 @@ EOF
             nsenter --net="/run/netns/$name-0" scontrol update "job=$job" StartTime=now || true
         done
         ;;
-    drained) # succeeds if no job is left
+    drained)
         jobs=$(SLURM_CONF="$dir/slurm.conf" nsenter --net="/run/netns/$name-0" squeue --noheader)
         [ -z "$jobs" ]
         ;;

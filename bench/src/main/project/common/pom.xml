@@ -22,16 +22,16 @@
   </repositories>
 
   <dependencies>
-    <!-- Your library goes here. -->
+    <!-- Add your dependencies here. -->
 
-    <!-- The interface. Provided: Fizeau has it already. -->
+    <!-- The SPI. Fizeau provides it at run time. -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-core</artifactId>
       <version>${fizeau.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The conformance kit. -->
+    <!-- The conformance tests (TCK). -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-core</artifactId>
@@ -73,7 +73,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
       </plugin>
-      <!-- Tells Fizeau which libraries to load with the classes. -->
+      <!-- Writes the runtime class path, from which Fizeau loads the plug-in's dependencies. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

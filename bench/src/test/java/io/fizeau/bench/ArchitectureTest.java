@@ -17,8 +17,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.fizeau.core.connection.BaseConnection;
+import io.fizeau.core.layer.LayeredConnection;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.transport.Connection;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import java.util.List;
 import java.util.Set;
@@ -88,8 +91,8 @@ class ArchitectureTest {
                 .isSubsetOf(
                         "ScratchDirectory",
                         "OwnedFiles",
-                        "Group",
-                        "TckResults",
+                        "Cluster",
+                        "TckCache",
                         "ListenerDirectory",
                         "PackedRun",
                         "PartFiles",
@@ -179,6 +182,19 @@ class ArchitectureTest {
         return Stream.of(names.split("[|]", -1))
                 .map(name -> "io.fizeau.bench." + name + "..")
                 .toArray(String[]::new);
+    }
+
+    /** A layer has no lifecycle of its own: it forwards to the connection that it wraps. */
+    @Test
+    void shouldBaseEveryConnectionOnTheSharedLifecycle() {
+        classes()
+                .that()
+                .implement(Connection.class)
+                .should()
+                .beAssignableTo(BaseConnection.class)
+                .orShould()
+                .beAssignableTo(LayeredConnection.class)
+                .check(CLASSES);
     }
 
     @Test

@@ -106,7 +106,7 @@ public final class RunFolderBuilder {
         return this;
     }
 
-    /** Marks the run as measured between two hosts. */
+    /** Marks the run as a two-host run. */
     public RunFolderBuilder hosts(final String client, final String server) {
         manifest.put("topology", "NETWORK")
                 .putObject("probeNotes")

@@ -1,6 +1,6 @@
 package io.fizeau.bench.protocol;
 
-/** The permission to run until the next {@link SliceReady}. */
+/** A time-sliced fork's permission to run until the next {@link SliceReady}. */
 public enum SliceTurn {
     /** The fork runs its next slice, or writes its results after the last one. */
     PROCEED,

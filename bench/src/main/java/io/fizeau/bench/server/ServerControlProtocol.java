@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /**
  * The server side of the control protocol between a benchmark and its server process. Responses are lines on standard
@@ -75,7 +74,7 @@ public final class ServerControlProtocol {
             case NOISE_END -> noise.end();
             case NOTES -> JsonLine.of(server.notes());
             case MANIFEST -> JsonLine.of(JvmManifest.read());
-            case COUNTERS -> format(DatagramCounterSource.processTotals());
+            case COUNTERS -> CounterLine.of(DatagramCounterSource.processTotals());
             case BEGIN_WARM_UP, END_WARM_UP -> {
                 server.setWarmingUp(command.equals(BEGIN_WARM_UP));
                 yield "";
@@ -91,34 +90,17 @@ public final class ServerControlProtocol {
         final Map<String, Long> values = new LinkedHashMap<>();
         values.put(HEAP_KEY, memory.heapBytes());
         memory.offHeapBytes().ifPresent(bytes -> values.put(OFF_HEAP_KEY, bytes));
-        return format(values);
+        return CounterLine.of(values);
     }
 
     static Optional<ProcessMemory> parseMemory(final String line) {
-        final Map<String, Long> values = parseCounters(line);
+        final Map<String, Long> values = CounterLine.parse(line);
         final Long heap = values.get(HEAP_KEY);
         final Long offHeap = values.get(OFF_HEAP_KEY);
         return heap == null
                 ? Optional.empty()
                 : Optional.of(
                         new ProcessMemory(heap, offHeap == null ? OptionalLong.empty() : OptionalLong.of(offHeap)));
-    }
-
-    private static String format(final Map<String, Long> counters) {
-        return counters.entrySet().stream()
-                .map(entry -> entry.getKey() + '=' + entry.getValue())
-                .collect(Collectors.joining(" "));
-    }
-
-    static Map<String, Long> parseCounters(final String line) {
-        final Map<String, Long> counters = new LinkedHashMap<>();
-        for (final String pair : line.strip().split(" ", -1)) {
-            final int equals = pair.indexOf('=');
-            if (equals > 0) {
-                counters.put(pair.substring(0, equals), Long.parseLong(pair.substring(equals + 1)));
-            }
-        }
-        return counters;
     }
 
     /** Reports a startup failure to the parent. Line breaks in the reason are replaced with spaces. */

@@ -167,9 +167,7 @@ public final class ServerProcess implements BenchmarkServer {
 
     @Override
     public synchronized Map<String, Long> datagramCounters() {
-        return request(ServerControlProtocol.COUNTERS)
-                .map(ServerControlProtocol::parseCounters)
-                .orElse(Map.of());
+        return request(ServerControlProtocol.COUNTERS).map(CounterLine::parse).orElse(Map.of());
     }
 
     @Override

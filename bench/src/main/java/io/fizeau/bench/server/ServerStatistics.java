@@ -51,7 +51,7 @@ public record ServerStatistics(
 
     /** Formats the statistics as one line for {@link #parse(String)}. */
     public String format() {
-        return "messages=" + messages + " bytes=" + bytes + " wrong=" + invalidMessages + " errors=" + errors
+        return "messages=" + messages + " bytes=" + bytes + " invalid=" + invalidMessages + " errors=" + errors
                 + " cpuNs=" + cpuNs + " allocatedBytes=" + allocatedBytes + " polls=" + polls + " usefulPolls="
                 + usefulPolls;
     }
@@ -62,11 +62,11 @@ public record ServerStatistics(
      * @throws NumberFormatException if a value is not a number.
      */
     public static ServerStatistics parse(final String text) {
-        final Map<String, Long> values = ServerControlProtocol.parseCounters(text);
+        final Map<String, Long> values = CounterLine.parse(text);
         return new ServerStatistics(
                 values.getOrDefault("messages", 0L),
                 values.getOrDefault("bytes", 0L),
-                values.getOrDefault("wrong", 0L),
+                values.getOrDefault("invalid", 0L),
                 values.getOrDefault("errors", 0L),
                 values.getOrDefault("cpuNs", 0L),
                 values.getOrDefault("allocatedBytes", 0L),

@@ -7,7 +7,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** The client and server of a loop over the link. Subclasses connect the loop. */
+/** The JMH state of a client and a server on an impaired link. Subclasses connect the loop. */
 @State(Scope.Thread)
 public abstract class ImpairedLoopState extends ImpairedParams {
     BenchmarkFixture fixture;

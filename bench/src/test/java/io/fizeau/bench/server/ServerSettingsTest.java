@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServerSettingsTest {
     @ParameterizedTest
     @CsvSource({
-        "tcp-nio,                     GATHERED, SPIN",
-        "aeron-udp?driverThreading=invoker, GATHERED, SPIN",
-        "aeron-udp?driverThreading=shared,  GATHERED, YIELD",
+        "tcp-nio,                     BATCHED, SPIN",
+        "aeron-udp?driverThreading=invoker, BATCHED, SPIN",
+        "aeron-udp?driverThreading=shared,  BATCHED, YIELD",
         "aeron-udp?driverThreading=shared,  EACH,     SPIN"
     })
     void shouldYieldOnlyToTheThreadsOfAMediaDriver(String spec, SendMode sends, IdleMode expected) {

@@ -160,17 +160,17 @@ class SuitesIT {
 
     @Test
     void shouldFailRoundTripRowOnCorruptMessages() {
-        assertRowFails("RoundTripBenchmark.closed$", "faulty?fault=corrupt", "wrong messages");
+        assertRowFails("RoundTripBenchmark.closed$", "faulty?fault=corrupt", "corrupts messages");
     }
 
     @Test
     void shouldFailThroughputRowOnCorruptMessages() {
-        assertRowFails("ThroughputBenchmark.oneWay", "faulty?fault=corrupt", "wrong messages");
+        assertRowFails("ThroughputBenchmark.oneWay", "faulty?fault=corrupt", "corrupts messages");
     }
 
     @Test
     void shouldFailRowWhenReliableTransportLosesMessages() {
-        assertRowFails("ThroughputBenchmark.oneWay", "faulty?fault=drop", "promises to deliver");
+        assertRowFails("ThroughputBenchmark.oneWay", "faulty?fault=drop", "guarantees delivery");
     }
 
     @Test
@@ -179,7 +179,7 @@ class SuitesIT {
                 .satisfies(
                         thrown -> assertThat(deepestMessage(thrown))
                                 .isEqualTo(
-                                        "messageBytes=10000 must be from 32 (the header) to 8192 (the transport's longest message)"));
+                                        "messageBytes=10000 must be from 32 (the header) to 8192 (the transport's max message length)"));
     }
 
     @Test
@@ -272,7 +272,7 @@ class SuitesIT {
 
     @Test
     void shouldRejectUnreliableTransportForFanOut() {
-        assertRowFails("ConnectionBenchmark.fanOut", "udp", "promise to deliver");
+        assertRowFails("ConnectionBenchmark.fanOut", "udp", "require a reliable transport");
     }
 
     @Test

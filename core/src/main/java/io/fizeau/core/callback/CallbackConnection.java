@@ -78,8 +78,8 @@ public abstract class CallbackConnection extends BaseConnection {
     }
 
     /**
-     * Enqueues a received message. If the memory budget is exhausted, the connection closes with
-     * {@link CloseReason#FAILED}.
+     * Enqueues a received message. A message that precedes {@link #enqueueOpen} is discarded. If the memory budget is
+     * exhausted, the connection closes with {@link CloseReason#FAILED}.
      *
      * @param bytes the message. This connection takes ownership of the array.
      */
@@ -150,7 +150,10 @@ public abstract class CallbackConnection extends BaseConnection {
      */
     protected abstract SendStatus write(DirectBuffer buffer, int offset, int length);
 
-    /** Closes the library's connection. Called once, from any thread, even if it is already closed. Must not block. */
+    /**
+     * Closes the library's connection. Called once, from any thread, even if it is already closed, and possibly during a
+     * {@link #write} or a callback. Must not block.
+     */
     protected abstract void disconnect();
 
     /** Runs at the start of each poll. Override it if the library must be polled to receive or send. Must not block. */
@@ -200,8 +203,13 @@ public abstract class CallbackConnection extends BaseConnection {
         disconnect();
     }
 
+    /** Closes the connection once no callback is running, so that {@code onClosed} has returned when this returns. */
+    final synchronized void closeAfterCallback() {
+        close();
+    }
+
     /** Returns whether the event at the head of the queue was consumed. */
-    private boolean dispatchNextEvent() {
+    private synchronized boolean dispatchNextEvent() {
         final Object event = events.peek();
         if (event == null || lifecycle.isClosed()) {
             events.clear();

@@ -58,7 +58,7 @@ public abstract class CallbackNode implements Node {
             snapshot = connections;
         }
         for (final CallbackConnection connection : snapshot) {
-            connection.close();
+            connection.closeAfterCallback();
         }
         closeLibrary();
     }

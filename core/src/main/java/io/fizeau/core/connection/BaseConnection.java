@@ -51,8 +51,9 @@ public abstract class BaseConnection implements Connection {
     }
 
     /**
-     * Frees the connection's resources and wakes up threads that wait for it. The closing thread calls it once, before
-     * {@code onClosed}, and possibly while a callback is still running on the polling thread. Must not block.
+     * Frees the connection's resources and wakes up threads that wait for it. The closing thread calls it once. If a
+     * callback is running on the polling thread, this method may overlap that callback and the {@code onClosed} that
+     * follows it; otherwise it returns before {@code onClosed}. Must not block.
      */
     protected abstract void release();
 

@@ -1,11 +1,8 @@
 package io.fizeau.core.layer;
 
-import io.fizeau.core.address.Address;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
-import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
 import org.jspecify.annotations.Nullable;
 
@@ -73,37 +70,5 @@ public final class RejectionReporter {
                                 + connection.remoteAddress().text()
                                 + ' '
                                 + detail));
-    }
-
-    record CountingListener(Listener below, RejectionCounters counters) implements Listener {
-        @Override
-        public Address address() {
-            return below.address();
-        }
-
-        @Override
-        public ThreadingMode threadingMode() {
-            return below.threadingMode();
-        }
-
-        @Override
-        public long acceptedCount() {
-            return below.acceptedCount();
-        }
-
-        @Override
-        public long rejectedCount() {
-            return below.rejectedCount() + counters.rejected.get();
-        }
-
-        @Override
-        public long droppedCount() {
-            return below.droppedCount() + counters.dropped.get();
-        }
-
-        @Override
-        public void close() {
-            below.close();
-        }
     }
 }

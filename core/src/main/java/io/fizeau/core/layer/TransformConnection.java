@@ -52,7 +52,7 @@ final class TransformConnection extends LayeredConnection {
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0); // delivering thread only, as are the next five fields
     private volatile boolean isOpened;
-    private HandshakeAction pendingAction;
+    private @Nullable HandshakeAction pendingAction;
     private boolean hasReceivedHandshake; // whether any handshake message has arrived, valid or not
     private boolean isRetrying;
     private int inPlaceOffset; // offset of the message within the encoded input; negative if it was copied

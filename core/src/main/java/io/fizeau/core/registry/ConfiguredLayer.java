@@ -3,5 +3,5 @@ package io.fizeau.core.registry;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Layer;
 
-/** A layer with its settings. */
+/** A layer of a {@link ConfiguredTransport}, with its settings. */
 record ConfiguredLayer(Layer layer, Settings settings) {}

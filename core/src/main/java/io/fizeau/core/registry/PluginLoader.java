@@ -9,6 +9,8 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,6 +20,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -25,6 +28,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A child-first class loader for one plug-in: a transport or layer with its libraries, whose versions may differ from
@@ -39,6 +43,7 @@ public final class PluginLoader extends URLClassLoader {
     public static final String PROPERTY = "fizeau.plugins";
 
     private static final String PLUGIN_SEPARATOR = File.pathSeparator + File.pathSeparator;
+    private static final String SPI_PREFIX = "io.fizeau.core.";
     private static final String SERVICES = "META-INF/services/";
     private static final Map<String, PluginLoader> LOADERS = new ConcurrentHashMap<>();
 
@@ -119,11 +124,53 @@ public final class PluginLoader extends URLClassLoader {
         return classPath;
     }
 
-    /** Returns the plug-in's own providers, excluding the built-in ones that are visible through the parent. */
-    <T> Stream<T> providers(final Class<T> service) {
-        return ServiceLoader.load(service, this).stream()
+    /**
+     * Returns the plug-in's own providers, excluding the built-in ones that are visible through the parent.
+     *
+     * @throws TransportException if a provider was compiled against another version of the SPI.
+     */
+    <T> List<T> providers(final Class<T> service) {
+        return callInContext(() -> ServiceLoader.load(service, this).stream()
                 .filter(provider -> provider.type().getClassLoader() == this)
-                .map(provider -> callInContext(provider));
+                .map(provider -> {
+                    requireCurrentSpi(provider.type());
+                    return provider.get();
+                })
+                .toList());
+    }
+
+    /** Fails now, because the JVM links lazily and would report a renamed type or method only on first use. */
+    private void requireCurrentSpi(final Class<?> provider) {
+        try {
+            for (final Method method : provider.getMethods()) {
+                if (Modifier.isAbstract(method.getModifiers())
+                        && method.getDeclaringClass().getName().startsWith(SPI_PREFIX)) {
+                    throw spiMismatch(provider.getName() + " does not implement " + method.getName(), null);
+                }
+            }
+        } catch (final NoClassDefFoundError e) {
+            // Any other missing class may be optional. If it is not, its first use reports it.
+            rejectSpiMismatch(e);
+        }
+    }
+
+    /** Throws a {@link TransportException} if an error or its cause is a failure to link against the SPI. */
+    private void rejectSpiMismatch(final Error error) {
+        final Throwable cause = error.getCause() instanceof LinkageError ? error.getCause() : error;
+        final String message = String.valueOf(cause.getMessage()).replace('/', '.');
+        if (cause instanceof NoClassDefFoundError && message.startsWith(SPI_PREFIX)) {
+            throw spiMismatch("this version has no " + message, error);
+        }
+        if (cause instanceof IncompatibleClassChangeError && message.contains(SPI_PREFIX)) {
+            throw spiMismatch(cause.getClass().getSimpleName() + ": " + message, error);
+        }
+    }
+
+    private TransportException spiMismatch(final String detail, final @Nullable Throwable cause) {
+        return TransportException.badRequest(
+                "the plug-in " + classPath.get(0) + " was compiled against another version of the SPI (" + detail
+                        + "): rebuild it against this version of Fizeau",
+                cause);
     }
 
     /**
@@ -156,7 +203,11 @@ public final class PluginLoader extends URLClassLoader {
         thread.setContextClassLoader(this);
         try {
             return action.get();
+        } catch (final IncompatibleClassChangeError | ServiceConfigurationError e) {
+            rejectSpiMismatch(e);
+            throw e;
         } catch (final NoClassDefFoundError e) {
+            rejectSpiMismatch(e);
             throw TransportException.badRequest(
                     "the plug-in " + classPath.get(0) + " needs the class "
                             + String.valueOf(e.getMessage()).replace('/', '.')
@@ -172,7 +223,7 @@ public final class PluginLoader extends URLClassLoader {
         synchronized (getClassLoadingLock(name)) {
             Class<?> type = findLoadedClass(name);
             if (type == null) {
-                type = name.startsWith("io.fizeau.core.") || name.startsWith("org.agrona.")
+                type = name.startsWith(SPI_PREFIX) || name.startsWith("org.agrona.")
                         ? getParent().loadClass(name)
                         : findChildFirst(name);
             }

@@ -161,7 +161,7 @@ public final class Transports {
             final Function<T, String> name) {
         try {
             final List<T> pluginProviders = plugins.stream()
-                    .flatMap(plugin -> plugin.providers(service))
+                    .flatMap(plugin -> plugin.providers(service).stream())
                     .toList();
             final List<String> pluginTypes = pluginProviders.stream()
                     .map(provider -> provider.getClass().getName())

@@ -17,6 +17,9 @@ import org.agrona.DirectBuffer;
  *
  * <p><b>Errors.</b> If a callback throws, the exception is passed to the node's error handler and the connection closes
  * with {@link CloseReason#FAILED}. Other connections are not affected.
+ *
+ * <p>A transport may discard an exception from {@code onOpen} or {@code onMessage} if the connection is already closed,
+ * because the close is the likely cause.
  */
 @FunctionalInterface
 public interface ConnectionHandler {

@@ -200,7 +200,7 @@ final class LayerHandshakeTest {
 
     private ConfiguredTransport transport(final String name, final ThreadingMode mode, final String layers) {
         return transports.resolve(
-                name + "?driverThreading=" + (mode == ThreadingMode.INTERNAL ? "internal" : "caller") + layers);
+                name + "?threading=" + (mode == ThreadingMode.INTERNAL ? "internal" : "caller") + layers);
     }
 
     private Node open(final ConfiguredTransport transport) {

@@ -65,7 +65,7 @@ final class TransportsTest {
     @Test
     void shouldListTheKnownOptionsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory?wiats=true"))
-                .hasMessage("memory has no option 'wiats': the known ones are waits, port, threading, sends, "
+                .hasMessage("memory has no option 'wiats': the known ones are blocking, port, threading, sends, "
                         + "batchBytes, pathBytes, idle");
         assertThatThrownBy(() -> transports.resolve("memory+padding?x=1"))
                 .hasMessage("padding has no option 'x': the known ones are none");

@@ -43,7 +43,7 @@ final class SpecConformance extends TransportConformance {
 
         @Override
         public Object resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
-            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(TckRunner.STORE_NAMESPACE))
+            return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(TckTarget.STORE_NAMESPACE))
                     .computeIfAbsent(
                             TckTarget.class,
                             key -> {

@@ -33,8 +33,6 @@ import org.opentest4j.IncompleteExecutionException;
  * {@code junit-platform-launcher} and {@code junit-jupiter} on the class path.
  */
 public final class TckRunner {
-    static final String STORE_NAMESPACE = "io.fizeau.core.tck";
-
     /** The test name of a result that applies to the whole run, such as an unavailable transport. */
     static final String WHOLE_TCK = "the whole TCK";
 
@@ -145,7 +143,10 @@ public final class TckRunner {
         final ResultCollector collector = new ResultCollector(onResult);
         try (LauncherSession session = LauncherFactory.openSession(config)) {
             session.getStore()
-                    .put(Namespace.create(STORE_NAMESPACE), TckTarget.class, new TckTarget(transports, spec, timeout));
+                    .put(
+                            Namespace.create(TckTarget.STORE_NAMESPACE),
+                            TckTarget.class,
+                            new TckTarget(transports, spec, timeout));
             session.getLauncher().execute(request, collector);
         }
         return new TckReport(spec, collector.results);

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The measurement effort for the reference runs. */
 public enum ArtifactProfile {
-    /** About half an hour. Sufficient for every claim, but few forks give wide confidence intervals. */
+    /** Sufficient for every claim, but few forks give wide confidence intervals. */
     SHORT,
     /** Several hours: the same runs with the fork count of the standard profile. */
     FULL;

@@ -21,7 +21,8 @@ import java.util.TreeMap;
 record Claim(String id, String doc, String quote, Optional<ClaimCriterion> criterion, String reproductionNote) {
     static final String SCHEMA = "fizeau.claims/1";
 
-    private static final String METRIC_KEY = "measure";
+    private static final String METRIC_KEY = "metric";
+    private static final String DENOMINATOR_KEY = "denominator";
 
     /**
      * Reads a claims file.
@@ -52,8 +53,9 @@ record Claim(String id, String doc, String quote, Optional<ClaimCriterion> crite
             final ArtifactJsonFile file, final JsonNode node, final String context) {
         final MetricSelector selector =
                 parseSelector(file, node, context, Map.of(), file.text(node, context, METRIC_KEY));
-        final Optional<MetricSelector> denominator = node.has("over")
-                ? Optional.of(parseSelector(file, node.path("over"), context, selector.params(), selector.metricName()))
+        final Optional<MetricSelector> denominator = node.has(DENOMINATOR_KEY)
+                ? Optional.of(parseSelector(
+                        file, node.path(DENOMINATOR_KEY), context, selector.params(), selector.metricName()))
                 : Optional.empty();
         double low = Double.NEGATIVE_INFINITY;
         double high = Double.POSITIVE_INFINITY;

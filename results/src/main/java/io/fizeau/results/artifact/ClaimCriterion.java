@@ -3,7 +3,7 @@ package io.fizeau.results.artifact;
 import java.util.Optional;
 
 /**
- * The criterion that verifies a claim.
+ * The criterion that verifies a claim of the docs against a reference run.
  *
  * @param run the name of the reference run.
  * @param selector the claimed metric.

@@ -1,7 +1,7 @@
 package io.fizeau.results.artifact;
 
 /**
- * The result of a command.
+ * The exit status and output of an external command.
  *
  * @param status the exit status, or {@link #TIMED_OUT}.
  * @param output the standard output, without standard error.

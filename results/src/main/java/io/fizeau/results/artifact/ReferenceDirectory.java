@@ -1,7 +1,6 @@
 package io.fizeau.results.artifact;
 
 import io.fizeau.results.file.ScratchDirectory;
-import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunFiles;
@@ -71,7 +70,7 @@ final class ReferenceDirectory {
     /** Packs a checked folder as the named run. Returns the new path of an unpacked folder of that name, if any. */
     Optional<Path> replace(final String name, final Path folder) throws IOException {
         Files.createDirectories(reference);
-        PackedRun.write(RunFiles.open(folder), reference.resolve(name + ".zip"));
+        RunFiles.open(folder).pack(reference.resolve(name + ".zip"));
         if (!Files.exists(resolve(name))) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.fizeau.results.artifact;
 
 /**
- * The result of one regeneration step.
+ * The result of regenerating one reference run, one page or the figures of the docs.
  *
  * @param name the run, page or figures.
  * @param ok false if the step failed and the previous output was kept.

@@ -1,7 +1,7 @@
 package io.fizeau.results.choose;
 
-/** The cause of a verdict. JSON and CSV expose its name. */
-public enum AssessmentReason {
+/** The reason for the {@link AssessmentVerdict} on a transport. JSON and CSV expose its name. */
+enum AssessmentReason {
     /** All requirements are met. */
     MET(AssessmentVerdict.MEETS, ""),
     /** No row has a conclusive scenario. */
@@ -29,12 +29,16 @@ public enum AssessmentReason {
     /** Every fork exceeded a limit. */
     LIMIT_EXCEEDED(AssessmentVerdict.FAILS, "limit exceeded");
 
-    final AssessmentVerdict verdict;
+    private final AssessmentVerdict verdict;
     private final String label;
 
     AssessmentReason(final AssessmentVerdict verdict, final String label) {
         this.verdict = verdict;
         this.label = label;
+    }
+
+    AssessmentVerdict verdict() {
+        return verdict;
     }
 
     String label() {

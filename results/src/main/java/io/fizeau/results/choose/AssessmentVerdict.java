@@ -1,7 +1,7 @@
 package io.fizeau.results.choose;
 
-/** The result, in ranking order. */
-public enum AssessmentVerdict {
+/** Whether a transport meets the requirements. The constants are in ranking order. */
+enum AssessmentVerdict {
     /** Every fork reached the rate and met all limits. */
     MEETS,
     /** The measurements are inconclusive. */

@@ -5,10 +5,10 @@ package io.fizeau.results.choose;
  *
  * @param detail the supporting values as display text; may be empty.
  */
-public record CandidateAssessment(AssessmentReason reason, String detail) {
+record CandidateAssessment(AssessmentReason reason, String detail) {
 
     /** Returns the verdict that follows from the reason. */
-    public AssessmentVerdict verdict() {
-        return reason.verdict;
+    AssessmentVerdict verdict() {
+        return reason.verdict();
     }
 }

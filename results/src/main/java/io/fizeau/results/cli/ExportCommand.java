@@ -1,7 +1,6 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunOutputs;
@@ -75,7 +74,7 @@ public final class ExportCommand implements Callable<Integer> {
             throw new ResultsException(file + ": already exists; remove it, or name another file with --out");
         }
         try {
-            PackedRun.write(run.files(), file);
+            run.files().pack(file);
             ConsoleMessages.print(
                     spec.commandLine().getOut(),
                     String.format(Locale.ROOT, "packed    %s (%.1f MB)", file, Files.size(file) / 1e6));

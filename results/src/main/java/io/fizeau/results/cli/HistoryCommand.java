@@ -32,7 +32,7 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--metric",
             paramLabel = "NAME",
-            description = "p50, p99, rate, client:alloc.norm, ...; default: the primary metrics of each suite")
+            description = "p50, p99, throughput, client:alloc.norm, ...; default: the primary metrics of each suite")
     private String metric = "";
 
     @Option(

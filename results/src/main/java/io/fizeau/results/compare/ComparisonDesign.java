@@ -13,9 +13,12 @@ public enum ComparisonDesign {
     /** At different times, with only one session on a side: there is no verdict. */
     SESSION_CONFOUNDED;
 
+    /** The confidence level at each look of a sequential run. */
+    private static final double SEQUENTIAL_CONFIDENCE = 0.99;
+
     /** Returns the confidence level of the intervals. One minus it is the significance level after Holm's correction. */
     public double confidence() {
-        return this == SEQUENTIAL ? SequentialStoppingRule.CONFIDENCE : RatioEstimate.CONFIDENCE;
+        return this == SEQUENTIAL ? SEQUENTIAL_CONFIDENCE : RatioEstimate.CONFIDENCE;
     }
 
     /** Returns the heading of a column of intervals, such as {@code 95 % CI}. */

@@ -39,7 +39,7 @@ final class ComparisonMetricSelector {
                 .filter(pairing -> pairing.sessions()
                         .filter(session -> session.validity().isValid())
                         .anyMatch(session ->
-                                find(session, RowMetrics.CORRECTED_P99).isEmpty()))
+                                find(session, Metrics.CORRECTED_P99_ID).isEmpty()))
                 .map(RowPairing::scenario)
                 .collect(Collectors.toSet());
     }
@@ -100,11 +100,11 @@ final class ComparisonMetricSelector {
     private Set<String> withCommonBasis(final RowPairing pairing, final List<String> ids) {
         final boolean isWanted = options.metrics().isEmpty()
                 ? pairing.sessions().allMatch(session -> OpenLoopMetrics.isOpenLoop(session.row()))
-                : ids.contains(RowMetrics.CORRECTED_P99);
+                : ids.contains(Metrics.CORRECTED_P99_ID);
         final Set<String> result = new LinkedHashSet<>();
         for (final String id : ids) {
             if (isWanted && rawId(id).equals(Metrics.P99.id()) && !rawOnlyScenarios.contains(pairing.scenario())) {
-                result.add(RowMetrics.CORRECTED_P99);
+                result.add(Metrics.CORRECTED_P99_ID);
             }
             result.add(rawId(id));
         }
@@ -112,7 +112,7 @@ final class ComparisonMetricSelector {
     }
 
     private static String rawId(final String id) {
-        return id.equals(RowMetrics.CORRECTED_P99) ? Metrics.P99.id() : id;
+        return id.equals(Metrics.CORRECTED_P99_ID) ? Metrics.P99.id() : id;
     }
 
     private static Optional<Metric> find(final SessionRow session, final String id) {

@@ -1,6 +1,6 @@
 package io.fizeau.results.compare;
 
-/** The outcome of the gate. */
+/** The outcome of a {@link RegressionGate}. */
 public enum GateOutcome {
     /** Every comparison was tested, and none is significantly worse than its baseline. */
     PASSED,

@@ -1,7 +1,7 @@
 package io.fizeau.results.compare;
 
 /**
- * One state of the host.
+ * The ratio of two time-sliced rows at one level of core-to-core latency.
  *
  * @param coreToCoreNs the median core-to-core round trip.
  * @param ratio the geometric mean over the rounds in which the state occurred.

@@ -1,6 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -115,7 +116,7 @@ public final class RunEvaluation {
                         .filter(comparison -> comparison.metric().id().equals(metric.id()))
                         .map(MetricComparison::baselineValue)
                         .findFirst())
-                .orElseGet(() -> MetricValue.of(member.row(), metric));
+                .orElseGet(() -> RowMetrics.value(member.row(), metric));
     }
 
     /** Returns the findings about a row. */

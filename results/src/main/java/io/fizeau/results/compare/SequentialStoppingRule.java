@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  * @param isGate whether all primary metrics decide, unless one of them is already worse: an inconclusive one passes a gate.
  */
 public record SequentialStoppingRule(double precision, ComparisonOptions options, boolean isGate) {
-    /** The confidence level at each look. */
-    public static final double CONFIDENCE = 0.99;
-
     private static final List<Integer> LOOKS = List.of(Verdict.MIN_ROUNDS, 6, 9, 15, 30);
     private static final int MAX_ROUNDS_FOR_PRECISION = 1_000;
 

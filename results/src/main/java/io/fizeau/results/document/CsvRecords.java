@@ -3,7 +3,7 @@ package io.fizeau.results.document;
 import java.util.List;
 
 /**
- * Records for CSV.
+ * The header and records of a command's CSV output.
  *
  * @param header the names of all fields; a record may lack some of them.
  */

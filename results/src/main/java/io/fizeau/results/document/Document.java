@@ -17,6 +17,9 @@ public record Document(
         List<DocumentTable> tables,
         List<String> footnotes,
         List<LabeledText> footer) {
+    /** The label of the header lines that contain the summary. */
+    public static final String SUMMARY_LABEL = "summary";
+
     /** The default text width, in columns. */
     public static final int NARROW_WIDTH = 100;
 

@@ -34,12 +34,18 @@ public record Histories(List<History> rows, List<String> problems, List<String> 
     public static Histories read(final List<Path> locations, final HistoryOptions options, final IntConsumer progress) {
         final HistoryCollector collector = new HistoryCollector(options, ShortNames.ofFiles(locations));
         RunReader.readEach(locations, collector::add, collector::onReadError, progress);
-        return collector.histories();
+        return of(collector);
+    }
+
+    /** Finishes a collector that has received all runs. */
+    static Histories of(final HistoryCollector collector) {
+        final List<History> rows = collector.finish();
+        return new Histories(rows, collector.problems(), collector.notices());
     }
 
     @Override
     public Document document(final boolean isAbridged) {
-        return HistoryDocument.of(this, isAbridged);
+        return HistoryDocument.of(rows, isAbridged);
     }
 
     @Override

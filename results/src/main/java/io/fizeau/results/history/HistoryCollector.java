@@ -165,7 +165,8 @@ final class HistoryCollector {
         return run.manifest().comparison().variant(row.variant());
     }
 
-    Histories histories() {
+    /** Returns the series and completes the problems and notices. Call it once, after the last run. */
+    List<History> finish() {
         final List<History> rows = series.values().stream()
                 .map(rowSeries -> rowSeries.history(options.change(), problems))
                 .toList();
@@ -176,10 +177,15 @@ final class HistoryCollector {
                 .getOrDefault(key.scenario(), List.of())
                 .forEach(run -> notices.add(run + ": no fork of " + key.scenario() + " has "
                         + rowSeries.rowMetric.name() + "; the run is excluded from its history")));
-        return new Histories(
-                rows,
-                problems.stream().distinct().toList(),
-                notices.stream().distinct().toList());
+        return rows;
+    }
+
+    List<String> problems() {
+        return problems.stream().distinct().toList();
+    }
+
+    List<String> notices() {
+        return notices.stream().distinct().toList();
     }
 
     private void reportEmptySelection() {

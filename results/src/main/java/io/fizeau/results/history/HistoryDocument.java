@@ -37,12 +37,12 @@ final class HistoryDocument {
 
     private HistoryDocument() {}
 
-    static Document of(final Histories histories, final boolean isAbridged) {
+    static Document of(final List<History> histories, final boolean isAbridged) {
         final int maxLines = isAbridged ? MAX_LINES : Integer.MAX_VALUE;
-        if (histories.rows().stream().map(History::scenario).distinct().count() != 1) {
-            return overview(histories.rows(), maxLines);
+        if (histories.stream().map(History::scenario).distinct().count() != 1) {
+            return overview(histories, maxLines);
         }
-        final List<Document> documents = histories.rows().stream()
+        final List<Document> documents = histories.stream()
                 .map(history -> singleSeries(history, maxLines))
                 .toList();
         if (documents.size() == 1) {
@@ -50,7 +50,7 @@ final class HistoryDocument {
         }
         return new Document(
                 Document.WIDE_WIDTH,
-                "history of " + histories.rows().get(0).scenario(),
+                "history of " + histories.get(0).scenario(),
                 documents.get(0).header(),
                 documents.stream()
                         .map(document ->

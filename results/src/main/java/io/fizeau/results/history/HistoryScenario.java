@@ -8,7 +8,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
 
 /**
- * What all points of a series have in common.
+ * What all points of a {@link History} have in common.
  *
  * @param row the benchmark and its parameters, including the impairment and the name of the variant.
  * @param variantDefinition separates variants of the same name; see {@link Variant#definition}. In a run without

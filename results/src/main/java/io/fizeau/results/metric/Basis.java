@@ -1,5 +1,7 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.suite.Metrics;
+
 /** Whether a metric includes host stalls. */
 public enum Basis {
     /** Includes host stalls. */
@@ -18,7 +20,7 @@ public enum Basis {
 
     /** Returns the basis of a metric or a latency distribution, given its name. */
     public static Basis of(final String name) {
-        return name.startsWith(StallMetrics.CORRECTED) || name.equals(RowMetrics.CORRECTED_P99) ? CORRECTED : RAW;
+        return name.startsWith(StallMetrics.CORRECTED) || name.equals(Metrics.CORRECTED_P99_ID) ? CORRECTED : RAW;
     }
 
     /** Returns the name used in tables, charts and exports. */

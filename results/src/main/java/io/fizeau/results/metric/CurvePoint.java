@@ -10,6 +10,6 @@ package io.fizeau.results.metric;
 public record CurvePoint(double percentile, double valueNs, long tailCount) {
     /** Returns whether this is a percentile above the median with fewer than ten samples beyond it. */
     public boolean isUncertain() {
-        return percentile > 50 && percentile < 100 && tailCount < Percentile.MIN_TAIL_SAMPLES;
+        return percentile > 50 && percentile < 100 && tailCount < ForkMetrics.MIN_TAIL_SAMPLES;
     }
 }

@@ -29,6 +29,9 @@ public final class ForkMetrics {
     /** The number of messages per iteration that were accepted but never arrived. */
     public static final String LOST = "lost";
 
+    /** The min number of samples beyond a percentile for it not to be uncertain. */
+    static final int MIN_TAIL_SAMPLES = 10;
+
     private static final String SAMPLE_TIME_MODE = "sample";
 
     private ForkMetrics() {}
@@ -42,7 +45,7 @@ public final class ForkMetrics {
     public static double percentileNs(final ForkResult fork, final double percent) {
         final Samples samples = fork.samples();
         // The epsilon absorbs the rounding error of 100 - percent.
-        if (percent > 50 && samples.count() * (100 - percent) / 100 < Percentile.MIN_TAIL_SAMPLES - 1e-6) {
+        if (percent > 50 && samples.count() * (100 - percent) / 100 < MIN_TAIL_SAMPLES - 1e-6) {
             return Double.NaN;
         }
         return samples.percentile(percent) * nsPerUnit(fork);

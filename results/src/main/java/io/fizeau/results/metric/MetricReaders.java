@@ -25,7 +25,7 @@ public final class MetricReaders {
             return Percentile.of(row, id);
         }
         return switch (id) {
-            case RowMetrics.CORRECTED_P99 ->
+            case Metrics.CORRECTED_P99_ID ->
                 CorrectedLatency.comparable(row, "p99").orElse(fork -> Double.NaN);
             case "mean" -> ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;

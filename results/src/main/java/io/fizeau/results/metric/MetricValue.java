@@ -2,7 +2,6 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
@@ -19,11 +18,6 @@ import java.util.List;
  */
 public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound) {
     private static final double NS_PER_MS = 1e6;
-
-    /** Returns the value that tables report for a row. */
-    public static MetricValue of(final Row row, final Metric metric) {
-        return of(RowMetrics.reported(row, metric), row.successfulForks());
-    }
 
     /** Aggregates as the metric declares. The median replaces a geometric mean if a value is not positive. */
     public static MetricValue of(final RowMetric rowMetric, final List<ForkResult> forks) {

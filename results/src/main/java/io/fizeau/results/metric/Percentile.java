@@ -17,9 +17,6 @@ public record Percentile(String latency, String point) implements ForkMetric {
     /** The round trips that the benchmark recorded itself, or else JMH's samples. */
     public static final String CLOSED_LOOP = "";
 
-    /** The min number of samples beyond a percentile for it not to be uncertain. */
-    static final int MIN_TAIL_SAMPLES = 10;
-
     /** The delays at the ends of each slice affect more than 0.1% of the messages. */
     private static final double MAX_SLICED_PERCENT = 99;
 

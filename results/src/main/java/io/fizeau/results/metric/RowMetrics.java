@@ -18,9 +18,6 @@ import java.util.stream.Stream;
  * Stateless.
  */
 public final class RowMetrics {
-    /** The id of {@link Metrics#CORRECTED_P99}. */
-    public static final String CORRECTED_P99 = "p99.corrected";
-
     private static final Set<String> CORRECTED_P99_BOUNDS =
             Set.of(StallMetrics.CORRECTED + ":p99", StallMetrics.CORRECTED_LOW + ":p99");
 
@@ -78,6 +75,11 @@ public final class RowMetrics {
                         && !row.key().params().containsKey("impair")
                 ? new RowMetric(metric, rowMetric.forkMetric().where(OpenLoopMetrics::isRateReached))
                 : rowMetric;
+    }
+
+    /** Returns the value that tables report for a row: the {@link #reported} metric, aggregated over its forks. */
+    public static MetricValue value(final Row row, final Metric metric) {
+        return MetricValue.of(reported(row, metric), row.successfulForks());
     }
 
     private static Stream<RowMetric> withValues(final Row row, final Stream<Metric> metrics) {

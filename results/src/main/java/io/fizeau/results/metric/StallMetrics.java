@@ -1,6 +1,7 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
 
 /** The secondary results that describe host stalls and the stall-corrected latencies of a fork. Stateless. */
 public final class StallMetrics {
@@ -42,6 +43,11 @@ public final class StallMetrics {
     /** Returns the {@link #FRACTION} of a fork, or NaN if it recorded no stalls. */
     public static double fraction(final ForkResult fork) {
         return ForkMetrics.merged(fork, fork.secondary(FRACTION).isPresent() ? FRACTION : LEGACY_FRACTION);
+    }
+
+    /** Returns whether any successful fork of the row recorded stalls. */
+    public static boolean isRecorded(final Row row) {
+        return ForkMetrics.summarize(row, StallMetrics::fraction).isPresent();
     }
 
     /** Returns the longest stall of a fork in nanoseconds, or NaN if it recorded no stalls. */

@@ -1,7 +1,7 @@
 package io.fizeau.results.report;
 
-/** The scale of an axis. */
-public enum AxisScale {
+/** The scale of a chart axis. */
+enum AxisScale {
     /** Linear. */
     LINEAR,
     /** Logarithmic. */

@@ -3,8 +3,8 @@ package io.fizeau.results.report;
 import io.fizeau.results.document.NumberFormats;
 import java.math.BigDecimal;
 
-/** The unit of an axis. */
-public enum AxisUnit {
+/** The unit of a chart axis. */
+enum AxisUnit {
     /** Nanoseconds, displayed in a unit that suits the magnitude. */
     TIME,
     /** A rate or count. */
@@ -17,7 +17,7 @@ public enum AxisUnit {
     NUMBER;
 
     /** Formats a value of this unit for display. */
-    public String format(final double value) {
+    String format(final double value) {
         return switch (this) {
             case TIME -> NumberFormats.duration(value);
             case COUNT -> NumberFormats.count(value);

@@ -9,10 +9,10 @@ import java.util.List;
  * @param categories the categories of the x axis; empty if it is numeric.
  * @param series in legend order, at least one.
  */
-public record Chart(
+record Chart(
         String title, String description, ChartAxis x, ChartAxis y, List<String> categories, List<ChartSeries> series) {
     /** Returns whether any point has a value. */
-    public boolean isDrawable() {
+    boolean isDrawable() {
         return series.stream()
                 .flatMap(line -> line.points().stream())
                 .anyMatch(mark -> mark.y().isPresent());

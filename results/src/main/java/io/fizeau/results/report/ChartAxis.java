@@ -5,4 +5,4 @@ package io.fizeau.results.report;
  *
  * @param label the axis title, without the unit.
  */
-public record ChartAxis(String label, AxisUnit unit, AxisScale scale) {}
+record ChartAxis(String label, AxisUnit unit, AxisScale scale) {}

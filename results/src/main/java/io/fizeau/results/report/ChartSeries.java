@@ -3,10 +3,10 @@ package io.fizeau.results.report;
 import java.util.List;
 
 /**
- * A data series, drawn as a line with a min-max band.
+ * A data series of a chart, drawn as a line with a min-max band.
  *
  * @param name the legend label.
  * @param colour {@code #rrggbb}.
  * @param points in ascending order of x.
  */
-public record ChartSeries(String name, String colour, SeriesKind kind, List<ChartPoint> points) {}
+record ChartSeries(String name, String colour, SeriesKind kind, List<ChartPoint> points) {}

@@ -7,7 +7,6 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.table.RunTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class ComparisonReport {
         final Document document = comparison.document(false);
         page.section("verdicts", "Verdicts");
         document.header().stream()
-                .filter(line -> line.name().equals(RunTable.SUMMARY))
+                .filter(line -> line.name().equals(Document.SUMMARY_LABEL))
                 .forEach(line -> page.paragraph(line.text()));
         page.document(document);
         final CurveCharts curves = new CurveCharts();

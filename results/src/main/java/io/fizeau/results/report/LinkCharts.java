@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Charts for impaired links: goodput versus loss and loss recovery delay, with model predictions. Stateless. */
@@ -27,14 +26,12 @@ final class LinkCharts {
     /** Matches impairments that lose packets (see docs/reference/impairment.md). Other links have no loss-affected messages. */
     private static final Pattern LOSSY_LINK = Pattern.compile("(?:^|:)(?:loss|gilbert|drops|blackout|corrupt)=");
 
-    private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
-
     private LinkCharts() {}
 
     static List<Chart> goodput(final Run run) {
         final Map<String, List<Row>> groups = new LinkedHashMap<>();
         for (final Row row : run.rows()) {
-            if (loss(row) > 0 && RowMetrics.find(row, "goodput").isPresent()) {
+            if (RowGroup.lossPercent(row) > 0 && RowMetrics.find(row, "goodput").isPresent()) {
                 final String otherImpairments = row.key().param(IMPAIR).replaceFirst("(^|:)loss=[0-9.]+%", "");
                 groups.computeIfAbsent(
                                 row.key().param("messageBytes") + " B, " + otherImpairments.replaceFirst("^:", ""),
@@ -66,8 +63,9 @@ final class LinkCharts {
                 group.colour(seriesRows.get(0)),
                 SeriesKind.MEASURED,
                 seriesRows.stream()
-                        .sorted(Comparator.comparingDouble(LinkCharts::loss))
-                        .map(row -> new ChartPoint(loss(row), summarize(row, "goodput"), isValid(run, row), ""))
+                        .sorted(Comparator.comparingDouble(RowGroup::lossPercent))
+                        .map(row -> new ChartPoint(
+                                RowGroup.lossPercent(row), summarize(row, "goodput"), isValid(run, row), ""))
                         .toList())));
         lines.addAll(modelSeries(rows));
         return lines;
@@ -80,7 +78,7 @@ final class LinkCharts {
             for (final RowMetric rowMetric : RowMetrics.of(row)) {
                 if (rowMetric.name().startsWith(MODEL_PREFIX)) {
                     models.computeIfAbsent(rowMetric.name(), name -> new TreeMap<>())
-                            .computeIfAbsent(loss(row), loss -> new ArrayList<>())
+                            .computeIfAbsent(RowGroup.lossPercent(row), loss -> new ArrayList<>())
                             .add(ForkMetrics.summarize(row, rowMetric.forkMetric())
                                     .median());
                 }
@@ -162,12 +160,6 @@ final class LinkCharts {
         final Map<String, String> params = new TreeMap<>(row.key().params());
         params.remove(IMPAIR);
         return new Row(new RowKey(row.key().benchmark(), params), row.forks(), row.suite());
-    }
-
-    /** Returns the configured random loss rate in percent, or NaN if there is none. */
-    static double loss(final Row row) {
-        final Matcher loss = RANDOM_LOSS.matcher(row.key().param(IMPAIR));
-        return loss.find() ? new RowKey("", Map.of("loss", loss.group(1))).number("loss") : Double.NaN;
     }
 
     private static Summary summarize(final Row row, final String metricId) {

@@ -5,7 +5,6 @@ import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
-import io.fizeau.results.table.RunTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +65,7 @@ final class PageBuilder {
     void document(final Document document) {
         // The summary is already at the top of the page.
         definitions(document.header().stream()
-                .filter(line -> !line.name().equals(RunTable.SUMMARY))
+                .filter(line -> !line.name().equals(Document.SUMMARY_LABEL))
                 .toList());
         for (final DocumentTable table : document.tables()) {
             if (!table.title().isEmpty()) {

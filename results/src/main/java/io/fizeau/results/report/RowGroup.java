@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 record RowGroup(String title, List<Row> rows) {
     private static final String MESSAGE_BYTES = "messageBytes";
     private static final List<String> GROUPING_PARAMS = List.of(MESSAGE_BYTES, "rate", "impair");
+    private static final Pattern RANDOM_LOSS = Pattern.compile("(?:^|:)loss=([0-9.]+)%");
     /** Parameter values that mean "not set". */
     private static final Set<String> DEFAULT_VALUES = Set.of("", "host", "auto", "none");
 
@@ -40,7 +43,7 @@ record RowGroup(String title, List<Row> rows) {
                 .sorted(Comparator.comparingInt((Row row) -> rank(run, row.key()))
                         .thenComparingDouble(row -> row.key().number(MESSAGE_BYTES))
                         .thenComparingDouble(row -> row.key().number("rate"))
-                        .thenComparingDouble(row -> LinkCharts.loss(row) > 0 ? LinkCharts.loss(row) : 0)
+                        .thenComparingDouble(row -> lossPercent(row) > 0 ? lossPercent(row) : 0)
                         .thenComparingInt(row -> order.indexOf(row.key().transport())))
                 .forEach(row -> groups.computeIfAbsent(title(run, names, row.key()), title -> new ArrayList<>())
                         .add(row));
@@ -104,5 +107,11 @@ record RowGroup(String title, List<Row> rows) {
         names.removeIf(name ->
                 rows.stream().map(row -> row.key().param(name)).distinct().count() < 2);
         return names;
+    }
+
+    /** Returns the configured random loss rate in percent, or NaN if there is none. */
+    static double lossPercent(final Row row) {
+        final Matcher loss = RANDOM_LOSS.matcher(row.key().param("impair"));
+        return loss.find() ? new RowKey("", Map.of("loss", loss.group(1))).number("loss") : Double.NaN;
     }
 }

@@ -32,7 +32,7 @@ public final class RunReport {
         final Document document = result.document(false);
         final String plot = result instanceof RunTable table ? ForkDotPlot.svg(table, "") : "";
         final List<String> summary = document.header().stream()
-                .filter(line -> line.name().equals(RunTable.SUMMARY))
+                .filter(line -> line.name().equals(Document.SUMMARY_LABEL))
                 .map(LabeledText::text)
                 .toList();
         page.section(summary.isEmpty() ? "results" : "summary", summary.isEmpty() ? "Results" : "Summary");

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * versions that only lack fields. Thread-safe.
  *
  * @implNote Uses the streaming parser, because a run of 200 rows has about 150 MB of these files, mostly histograms.
- *     See the benchmark in {@code docs/how-to/comparing.md}.
  */
 public final class JmhReader {
     // Estimates of the retained heap.
@@ -51,11 +50,10 @@ public final class JmhReader {
         // Syntax errors are reported before content errors.
         final Optional<List<JmhResult>> results = JsonFile.parse(file, json -> new JmhReader(file).results(json));
         if (results.isEmpty()) {
-            throw new ResultsException(file, "is not a JMH result: a JSON array was expected");
+            throw file.invalid("is not a JMH result: a JSON array was expected");
         }
         if (results.get().isEmpty()) {
-            throw new ResultsException(
-                    file, "contains no result: JMH writes an empty JSON array if every benchmark failed");
+            throw file.invalid("contains no result: JMH writes an empty JSON array if every benchmark failed");
         }
         return List.copyOf(results.get());
     }
@@ -74,10 +72,8 @@ public final class JmhReader {
             json.nextToken();
         }
         if (json.currentToken() != null) {
-            throw new ResultsException(
-                    file,
-                    "is not a JMH result: unexpected content in line "
-                            + json.currentTokenLocation().getLineNr() + ", after the JSON array");
+            throw file.invalid("is not a JMH result: unexpected content in line "
+                    + json.currentTokenLocation().getLineNr() + ", after the JSON array");
         }
         return Optional.of(results);
     }
@@ -116,8 +112,7 @@ public final class JmhReader {
             }
         }
         if (benchmark.isEmpty() || primary == null) {
-            throw new ResultsException(
-                    file, "is not a JMH result: entry " + index + " lacks \"benchmark\" or \"primaryMetric\"");
+            throw file.invalid("is not a JMH result: entry " + index + " lacks \"benchmark\" or \"primaryMetric\"");
         }
         if (benchmark.startsWith(OWN_BENCHMARKS)) {
             benchmark = LegacyNames.benchmark(benchmark);
@@ -233,7 +228,7 @@ public final class JmhReader {
                 }
             }
             if (count > MAX_SAMPLE_COUNT) {
-                throw new ResultsException(file, "is not a JMH result: a sample has the impossible count " + count);
+                throw file.invalid("is not a JMH result: a sample has the impossible count " + count);
             }
             if (++pairs % SAMPLE_BATCH == 0) {
                 budget.reserve(SAMPLE_BATCH * SAMPLE_BYTES);

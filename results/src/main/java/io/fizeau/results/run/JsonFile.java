@@ -82,10 +82,8 @@ final class JsonFile {
         final JsonNode root = read(file);
         final String schema = text(root, "schema");
         if (!schema.matches(Pattern.quote(expectedSchema) + "(\\.\\d+)?")) {
-            throw new ResultsException(
-                    file,
-                    (schema.isEmpty() ? "names no schema" : "has schema \"" + schema + "\"") + "; this version reads \""
-                            + expectedSchema + "\"");
+            throw file.invalid((schema.isEmpty() ? "names no schema" : "has schema \"" + schema + "\"")
+                    + "; this version reads \"" + expectedSchema + "\"");
         }
         return root;
     }
@@ -95,30 +93,28 @@ final class JsonFile {
         try (InputStream in = file.open()) {
             content = in.readNBytes(HEAD_BYTES);
             if (content.length < HEAD_BYTES && isBlank(content)) {
-                throw new ResultsException(file, "is empty");
+                throw file.invalid("is empty");
             }
             try (JsonParser json =
                     PARSERS.createParser(new SequenceInputStream(new ByteArrayInputStream(content), in))) {
                 final T value = reader.read(json);
                 if (json.nextToken() != null) {
-                    throw new ResultsException(
-                            file,
-                            "contains more than one JSON document: the second starts in line "
-                                    + json.currentTokenLocation().getLineNr());
+                    throw file.invalid("contains more than one JSON document: the second starts in line "
+                            + json.currentTokenLocation().getLineNr());
                 }
                 return value;
             }
         } catch (final NoSuchFileException e) {
-            throw new ResultsException(file, "no such file", e);
+            throw file.invalid("no such file", e);
         } catch (final JsonEOFException e) {
-            throw new ResultsException(file, "is truncated: the JSON ends unexpectedly in line " + line(e), e);
+            throw file.invalid("is truncated: the JSON ends unexpectedly in line " + line(e), e);
         } catch (final JsonProcessingException e) {
-            throw new ResultsException(
-                    file, isText(content) ? "is not JSON: syntax error in line " + line(e) : notTextMessage(file), e);
+            throw file.invalid(
+                    isText(content) ? "is not JSON: syntax error in line " + line(e) : notTextMessage(file), e);
         } catch (final CharConversionException e) {
-            throw new ResultsException(file, notTextMessage(file), e);
+            throw file.invalid(notTextMessage(file), e);
         } catch (final IOException e) {
-            throw new ResultsException(file, "cannot be read (" + e.getClass().getSimpleName() + ")", e);
+            throw file.invalid("cannot be read (" + e.getClass().getSimpleName() + ")", e);
         }
     }
 

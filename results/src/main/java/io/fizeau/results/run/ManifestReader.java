@@ -25,7 +25,7 @@ final class ManifestReader {
     private ManifestReader() {}
 
     static Manifest read(final JsonNode root, final RunFiles files) {
-        files.budget().reserve(RunReader.FORK_BYTES * root.path("forks").size());
+        files.budget().reserve(RunMemoryBudget.FORK_BYTES * root.path("forks").size());
         LegacyManifest.upgrade(root);
         return manifest(
                 root,
@@ -141,8 +141,7 @@ final class ManifestReader {
         final List<Suite> suites = new ArrayList<>();
         for (final JsonNode node : array) {
             if (!node.isObject()) {
-                throw new ResultsException(
-                        files.file("manifest.json"), "is damaged: each entry of \"suites\" must be an object");
+                throw files.file("manifest.json").invalid("is damaged: each entry of \"suites\" must be an object");
             }
             try {
                 suites.add(Json.MAPPER.treeToValue(node, Suite.class));

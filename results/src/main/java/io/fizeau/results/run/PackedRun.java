@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -56,14 +57,8 @@ public final class PackedRun {
         return name.equals(SUFFIX) || Files.exists(withoutSuffix) ? location : withoutSuffix;
     }
 
-    /**
-     * Packs a run into a reproducible archive, without the console log, reports and merged results.
-     *
-     * @param run the files to pack; ignored entries such as symlinks are not among them.
-     * @param file the archive to create or replace; it must end in {@code .zip}, and its directory must exist.
-     * @throws IOException if a file cannot be read or written; the archive is then unchanged.
-     */
-    public static void write(final RunFiles run, final Path file) throws IOException {
+    /** Packs all files of a run into an archive, except those that can be regenerated. */
+    static void write(final List<RunFile> files, final Path file) throws IOException {
         final String name = String.valueOf(file.getFileName());
         if (!name.endsWith(SUFFIX)) {
             throw new ResultsException(file, "the name of a packed run must end in " + SUFFIX);
@@ -74,7 +69,7 @@ public final class PackedRun {
             try (OutputStream out = Files.newOutputStream(tempFile, StandardOpenOption.CREATE_NEW);
                     ZipOutputStream zip = new ZipOutputStream(out)) {
                 zip.setLevel(Deflater.BEST_COMPRESSION);
-                pack(run, name.substring(0, name.length() - SUFFIX.length()), zip);
+                pack(files, name.substring(0, name.length() - SUFFIX.length()), zip);
             }
             OutputFile.publish(tempFile, file);
         } finally {
@@ -82,9 +77,10 @@ public final class PackedRun {
         }
     }
 
-    private static void pack(final RunFiles run, final String rootName, final ZipOutputStream zip) throws IOException {
-        for (final RunFile file : run.list("")) {
-            if (!isExcluded(run, file.name())) {
+    private static void pack(final List<RunFile> files, final String rootName, final ZipOutputStream zip)
+            throws IOException {
+        for (final RunFile file : files) {
+            if (!isExcluded(files, file.name())) {
                 final ZipEntry entry = new ZipEntry(rootName + '/' + file.name());
                 entry.setTimeLocal(ENTRY_TIME);
                 zip.putNextEntry(entry);
@@ -96,9 +92,10 @@ public final class PackedRun {
         }
     }
 
-    private static boolean isExcluded(final RunFiles run, final String name) {
+    private static boolean isExcluded(final List<RunFile> files, final String name) {
         return EXCLUDED_FILES.contains(name)
-                || (name.equals(MERGED_RESULTS) && !run.list("jmh/").isEmpty());
+                || (name.equals(MERGED_RESULTS)
+                        && files.stream().anyMatch(file -> file.name().startsWith("jmh/")));
     }
 
     private static boolean isPacked(final Path file) {

@@ -29,8 +29,12 @@ public final class RecordedLatencies {
         this.iterations = iterations;
     }
 
-    /** Finds the logs of a fork, whose names start with the same number as its result file. */
-    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final JmhResult result) {
+    /**
+     * Finds the logs of a fork, whose names start with the same number as its result file.
+     *
+     * @param intervalCount the number of intervals in a complete log.
+     */
+    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final int intervalCount) {
         final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
         final Map<String, RunFile> logs = new HashMap<>();
         for (final RunFile log : files.list(prefix)) {
@@ -40,16 +44,7 @@ public final class RecordedLatencies {
                 logs.put(LegacyNames.metric(fileSuffix.substring(0, fileSuffix.length() - SUFFIX.length())), log);
             }
         }
-        // A time-sliced fork logs one interval for many iterations, together with the client's CPU time.
-        final JmhMetric intervals = result.secondary(Slices.DURATION)
-                .flatMap(sliced -> result.secondary("client:cpu.norm"))
-                .orElse(result.primary());
-        return new RecordedLatencies(
-                Map.copyOf(logs),
-                fork.key().benchmark(),
-                intervals.forks().isEmpty()
-                        ? 0
-                        : intervals.forks().get(0).iterations().size());
+        return new RecordedLatencies(Map.copyOf(logs), fork.key().benchmark(), intervalCount);
     }
 
     /** Returns the histogram logs by latency name, such as {@code service}. The map is immutable and unordered. */

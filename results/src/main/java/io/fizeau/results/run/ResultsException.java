@@ -29,12 +29,8 @@ public final class ResultsException extends RuntimeException {
         this(file + ": " + problem, cause, false);
     }
 
-    ResultsException(final RunFile file, final String problem) {
-        this(file + ": " + problem, null, false);
-    }
-
-    ResultsException(final RunFile file, final String problem, final Throwable cause) {
-        this(file + ": " + problem, cause, false);
+    ResultsException(final String message, final Throwable cause) {
+        this(message, cause, false);
     }
 
     private ResultsException(final String message, final @Nullable Throwable cause, final boolean isEmptyRun) {

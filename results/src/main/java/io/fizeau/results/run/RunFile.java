@@ -59,7 +59,7 @@ public final class RunFile {
     public byte[] readAllBytes() throws IOException {
         final long sizeBytes = source.sizeBytes(name);
         if (sizeBytes > MAX_ARRAY_BYTES) {
-            throw new ResultsException(this, "is larger than 2 GiB: remove it from the run");
+            throw invalid("is larger than 2 GiB: remove it from the run");
         }
         budget.reserve(sizeBytes);
         try (InputStream in = open()) {
@@ -86,6 +86,16 @@ public final class RunFile {
         } catch (final NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is unavailable", e);
         }
+    }
+
+    /** Returns an exception that names this file and the problem. */
+    ResultsException invalid(final String problem) {
+        return new ResultsException(displayName + ": " + problem);
+    }
+
+    /** Returns an exception that names this file and the problem, with its cause. */
+    ResultsException invalid(final String problem, final Throwable cause) {
+        return new ResultsException(displayName + ": " + problem, cause);
     }
 
     /** Returns the location of the run and the name, for messages. */

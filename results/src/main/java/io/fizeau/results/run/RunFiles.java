@@ -99,6 +99,17 @@ public final class RunFiles {
         return forks.isEmpty() && contains("jmh.json") ? List.of(file("jmh.json")) : forks;
     }
 
+    /**
+     * Packs the run into a reproducible archive, without the console log, reports, merged results and ignored entries
+     * such as symlinks.
+     *
+     * @param archive the file to create or replace; it must end in {@code .zip}, and its directory must exist.
+     * @throws IOException if a file cannot be read or written; the archive is then unchanged.
+     */
+    public void pack(final Path archive) throws IOException {
+        PackedRun.write(list(""), archive);
+    }
+
     /** Returns what has been ignored, one line per reason. The lines name the run and may contain control characters. */
     public List<String> warnings() {
         return ignored.lines().stream().map(line -> location + ": " + line).toList();

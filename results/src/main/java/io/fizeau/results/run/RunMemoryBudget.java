@@ -8,6 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * later reservation fails too. Thread-safe.
  */
 final class RunMemoryBudget {
+    /** The estimated heap of a fork and its row, without their data. */
+    static final long FORK_BYTES = 1024;
+
     private final Path location;
     private final long limitBytes;
     private final String remedy;

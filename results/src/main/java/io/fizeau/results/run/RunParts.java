@@ -57,7 +57,7 @@ public final class RunParts {
         this.job = JsonFile.read(files.file(JOB));
         this.planned = job.path(PARTS).asInt();
         if (planned < 1) {
-            throw new ResultsException(files.file(JOB), "is damaged: \"parts\" must be a positive number");
+            throw files.file(JOB).invalid("is damaged: \"parts\" must be a positive number");
         }
         for (final RunFile file : files.list(PARTS + '/')) {
             final Matcher name = PART_MANIFEST.matcher(file.name());
@@ -80,7 +80,7 @@ public final class RunParts {
         try {
             final JsonNode manifest = JsonFile.read(file, Manifest.SCHEMA);
             if (!manifest.path(FORKS).valueStream().allMatch(JsonNode::isObject)) {
-                throw new ResultsException(file, "is damaged: each entry of \"forks\" must be an object");
+                throw file.invalid("is damaged: each entry of \"forks\" must be an object");
             }
             LegacyNames.upgrade(manifest);
             startedParts.add(new Part(number, directory, manifest));

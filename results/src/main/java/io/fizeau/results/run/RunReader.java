@@ -25,9 +25,6 @@ import java.util.stream.Stream;
  * becomes a failed fork, and a run folder without a manifest becomes an incomplete run. Stateless.
  */
 public final class RunReader {
-    /** The estimated heap of a fork and its row, without their data. */
-    static final long FORK_BYTES = 1024;
-
     private static final String MANIFEST = "manifest.json";
     private static final String NOISE = "noise.json";
 
@@ -165,21 +162,25 @@ public final class RunReader {
         }
         try {
             if (entry.file().isEmpty()) {
-                throw new ResultsException(files.file(MANIFEST), "fork " + entry.index() + " names no file");
+                throw files.file(MANIFEST).invalid("fork " + entry.index() + " names no file");
             }
             if (!RunFile.isConfined(entry.file())) {
-                throw new ResultsException(
-                        files.file(MANIFEST),
-                        "fork " + entry.index() + " names a file outside the run: " + entry.file());
+                throw files.file(MANIFEST)
+                        .invalid("fork " + entry.index() + " names a file outside the run: " + entry.file());
             }
             final RunFile file = files.file(entry.file());
             final JmhResult result = JmhReader.read(file).stream()
                     .filter(r -> r.benchmark().equals(entry.key().benchmark()))
                     .findFirst()
-                    .orElseThrow(() -> new ResultsException(
-                            file, "contains no result of " + entry.key().simpleName() + ", which the manifest lists"));
+                    .orElseThrow(() -> file.invalid(
+                            "contains no result of " + entry.key().simpleName() + ", which the manifest lists"));
             return new ForkResult(
-                    entry, Optional.of(result), noise, 0, RecordedLatencies.of(files, entry, result), Double.NaN);
+                    entry,
+                    Optional.of(result),
+                    noise,
+                    0,
+                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result)),
+                    Double.NaN);
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());
             final ForkEntry failed = new ForkEntry(
@@ -221,7 +222,9 @@ public final class RunReader {
                     problems.add(row + ": has a score of " + result.primary().score() + ' '
                             + result.primary().unit() + " but no rawData, so its forks are unknown");
                 }
-                files.budget().reserve(FORK_BYTES * result.primary().forks().size());
+                files.budget()
+                        .reserve(RunMemoryBudget.FORK_BYTES
+                                * result.primary().forks().size());
                 for (int fork = 0; fork < result.primary().forks().size(); fork++) {
                     final ForkEntry entry =
                             new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of());

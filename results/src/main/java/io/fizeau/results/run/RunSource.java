@@ -9,7 +9,7 @@ interface RunSource {
     /** Returns the names of the regular files in the run, and reports all other entries. */
     List<String> scan(IgnoredEntries ignored, RunMemoryBudget budget) throws IOException;
 
-    /** Opens a file; throws {@link NoSuchFileException} unless it is a regular file inside the run. */
+    /** Opens a file; throws {@link java.nio.file.NoSuchFileException} unless it is a regular file inside the run. */
     InputStream open(String name) throws IOException;
 
     /** Returns the uncompressed size of a file; fails like {@link #open}. */

@@ -54,6 +54,19 @@ public final class Slices {
         return isSliced(first) && isSliced(second) && group(first).equals(group(second));
     }
 
+    /**
+     * Returns the number of intervals in a fork's histogram logs: one per iteration, unless the fork is time-sliced. It
+     * then logs one interval for many iterations, together with the client's CPU time.
+     */
+    static int loggedIntervalCount(final JmhResult result) {
+        final JmhMetric intervals = result.secondary(DURATION)
+                .flatMap(sliced -> result.secondary("client:cpu.norm"))
+                .orElse(result.primary());
+        return intervals.forks().isEmpty()
+                ? 0
+                : intervals.forks().get(0).iterations().size();
+    }
+
     private static List<Object> group(final ForkResult fork) {
         return List.of(fork.entry().round(), fork.entry().key().benchmark(), fork.note(GROUP_NOTE));
     }

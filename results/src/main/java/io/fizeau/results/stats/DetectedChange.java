@@ -1,7 +1,7 @@
 package io.fizeau.results.stats;
 
 /**
- * A change point of a series.
+ * A change point that {@link EDivisive} found in a series.
  *
  * @param index the 0-based index of the first value after the change.
  * @param pValue the p-value of the permutation test.

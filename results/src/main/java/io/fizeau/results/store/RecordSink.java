@@ -2,7 +2,7 @@ package io.fizeau.results.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** The destination of table records. */
+/** The destination of the records of each {@link StoreTable}. */
 @FunctionalInterface
 interface RecordSink {
     /**

@@ -43,7 +43,7 @@ final class RunRecords {
     }
 
     /**
-     * Writes all records of a run, ending with its record in the {@code runs} table.
+     * Writes all records of a run, ending with its record in {@link StoreTable#RUNS}.
      *
      * @param name the key of the run in the tables.
      * @return one line per unreadable log, whose curves are then missing.

@@ -4,7 +4,7 @@ import io.fizeau.results.run.Run;
 import java.util.List;
 import java.util.Optional;
 
-/** The destination of ingested runs. */
+/** The destination of the runs that an export reads. */
 interface RunTarget {
 
     /** Returns whether the target already contains the current state of the run. */

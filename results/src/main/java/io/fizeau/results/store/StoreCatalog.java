@@ -22,7 +22,12 @@ import java.util.Optional;
  */
 record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredRun> runs) {
     private static final String FILE = "store.json";
-    private static final String SCHEMA = "fizeau.store/4";
+
+    /**
+     * The format version. Increment it when a column of {@link StoreTable} or a stored name, such as that of a metric,
+     * changes: an export does not rewrite unchanged runs, so the store would mix both formats.
+     */
+    static final String SCHEMA = "fizeau.store/5";
 
     StoreCatalog(final int next, final Collection<StorePart> parts, final Collection<StoredRun> runs) {
         this(SCHEMA, next, List.copyOf(parts), List.copyOf(runs));
@@ -31,7 +36,8 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
     /**
      * Reads the catalog of a store; empty if there is none.
      *
-     * @throws ResultsException if it cannot be read.
+     * @throws ResultsException if it cannot be read or has another format version. Such a store is not rebuilt
+     *     automatically, because it may hold the only copy of runs whose folders were deleted.
      */
     static Optional<StoreCatalog> read(final Path directory) {
         final Path file = directory.resolve(FILE);
@@ -43,7 +49,9 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
             final String schema = root.path("schema").asText();
             if (!schema.equals(SCHEMA)) {
                 throw new ResultsException(file + ": has schema \"" + schema + "\"; this version reads \"" + SCHEMA
-                        + "\": choose another directory with --out, or remove this one and export again");
+                        + "\". Another version of Fizeau wrote this store, with different columns or metric names:"
+                        + " run 'fizeau export' with a new --out directory, or remove " + directory
+                        + " and export again");
             }
             return Optional.of(Json.MAPPER.treeToValue(root, StoreCatalog.class));
         } catch (final JsonProcessingException e) {

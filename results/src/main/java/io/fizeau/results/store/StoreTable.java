@@ -7,6 +7,8 @@ import java.util.Locale;
 /**
  * The exported tables, identical in CSV and Parquet. The first column is always the name of the run. Latencies are in
  * nanoseconds and rates per second. Unknown values are null, never zero.
+ *
+ * <p>A change to the columns requires a new format version in {@code StoreCatalog}.
  */
 public enum StoreTable {
     /** One record per run. */

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * id of any other metric is the label of a secondary result.
  */
 public final class Metrics {
+    /** The id of {@link #CORRECTED_P99}, as a compile-time constant. */
+    public static final String CORRECTED_P99_ID = "p99.corrected";
+
     private static final String NS = "ns";
     private static final String MBIT = "Mbit/s";
     private static final String FRACTION = "fraction";
@@ -34,7 +37,7 @@ public final class Metrics {
 
     /** Derived: the stall-corrected p99. A row has it only if its two bounds agree. */
     public static final Metric CORRECTED_P99 =
-            lowerIsBetter("p99.corrected", "stall-corrected p99", NS).withThreshold(TAIL_THRESHOLD);
+            lowerIsBetter(CORRECTED_P99_ID, "stall-corrected p99", NS).withThreshold(TAIL_THRESHOLD);
 
     /** Derived: the mean of JMH's samples, if JMH kept no histogram. */
     public static final Metric SAMPLE_MEAN = lowerIsBetter("mean", "mean time", NS);

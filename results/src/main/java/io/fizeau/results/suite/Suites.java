@@ -89,7 +89,7 @@ public final class Suites {
     private static final String CONSENSUS_LEGEND =
             "Commit: from a client's command to the response, which is sent when a quorum has the command. The baseline is the"
                     + " same transport without a cluster. +copies: the same messages without a protocol; +microraft: the"
-                    + " MicroRaftReplica library, which has one message in flight to each node.";
+                    + " MicroRaft library, which has one message in flight to each node.";
 
     private static final List<Suite> BUILT_IN = List.of(
             ROUND_TRIP,

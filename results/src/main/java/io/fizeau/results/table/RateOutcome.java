@@ -2,7 +2,7 @@ package io.fizeau.results.table;
 
 import java.util.Locale;
 
-/** Whether the forks at one rate sustained it. */
+/** Whether the forks at one rate of a sweep sustained it. */
 public enum RateOutcome {
     /** All forks sustained it. */
     PASS,

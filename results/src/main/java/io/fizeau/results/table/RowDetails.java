@@ -102,8 +102,8 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
         final Grid grid = new Grid(
                 GridColumn.right("round"),
                 GridColumn.right("raw p50"),
-                GridColumn.right(RunDocument.RAW_P99),
-                GridColumn.right(RunDocument.CORRECTED_P99),
+                GridColumn.right(SuiteTable.RAW_P99_HEADING),
+                GridColumn.right(SuiteTable.CORRECTED_P99_HEADING),
                 GridColumn.right("stalled"),
                 GridColumn.right("longest"),
                 GridColumn.right("excluded"),

@@ -15,6 +15,7 @@ import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingCategory;
@@ -38,32 +39,27 @@ final class RunDocument {
     static final String UNCERTAINTY_LEGEND =
             "some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
 
-    static final String RAW_P99 = "raw p99";
-    static final String CORRECTED_P99 = "corrected p99";
-
     /** The abridged output reports these only through the machine and warm-up lines, or through {@code ~}. */
     private static final Set<FindingCategory> DETAIL_GROUPS =
             Set.of(FindingCategory.NOISE, FindingCategory.SAMPLES, FindingCategory.GENERATOR);
 
-    private final RunTable table;
     private final RunEvaluation evaluation;
     private final Run run;
+    private final List<String> summary;
+    private final List<SkippedTransport> skippedTransports;
     private final boolean isFull;
     private final Footnotes footnotes = new Footnotes();
 
-    RunDocument(final RunTable table, final boolean isFull) {
-        this.table = table;
+    RunDocument(
+            final RunEvaluation evaluation,
+            final List<String> summary,
+            final List<SkippedTransport> skippedTransports,
+            final boolean isFull) {
+        this.evaluation = evaluation;
+        this.summary = summary;
+        this.skippedTransports = skippedTransports;
         this.isFull = isFull;
-        evaluation = table.evaluation();
         run = evaluation.run();
-    }
-
-    /** Returns the rows of a scenario without the in-process harness baseline, unless there are no others. */
-    static List<ScenarioMember> withoutHarnessBaseline(final Scenario scenario) {
-        final List<ScenarioMember> ranked = scenario.members().stream()
-                .filter(scenarioRow -> !scenarioRow.isHarnessOnly())
-                .toList();
-        return ranked.isEmpty() ? scenario.members() : ranked;
     }
 
     Document document() {
@@ -71,8 +67,8 @@ final class RunDocument {
         final Optional<AaFindings> aa = AaFindings.of(evaluation);
         final List<LabeledText> headerLines = new ArrayList<>();
         aa.ifPresent(findings ->
-                LabeledText.of(RunTable.SUMMARY, findings.sentences()).forEach(headerLines::add));
-        LabeledText.of(RunTable.SUMMARY, table.summary()).forEach(headerLines::add);
+                LabeledText.of(Document.SUMMARY_LABEL, findings.sentences()).forEach(headerLines::add));
+        LabeledText.of(Document.SUMMARY_LABEL, summary).forEach(headerLines::add);
         LabeledText.of(
                         "states",
                         evaluation.scenarios().stream()
@@ -106,7 +102,7 @@ final class RunDocument {
         }
         LabeledText.of("warning", VariantSummary.warnings(run.manifest())).forEach(footerLines::add);
         footerLines.addAll(LabeledText.byReason(
-                "skipped", table.skipped().stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
+                "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
         footerLines.addAll(TransportSettings.summary(evaluation));
         LabeledText.of("errors", run.problems()).forEach(footerLines::add);
         LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
@@ -128,7 +124,7 @@ final class RunDocument {
     }
 
     private Stream<ScenarioMember> visibleRows() {
-        return evaluation.scenarios().stream().flatMap(scenario -> withoutHarnessBaseline(scenario).stream());
+        return evaluation.scenarios().stream().flatMap(scenario -> scenario.withoutHarnessBaseline().stream());
     }
 
     private String warmUpWarning() {
@@ -228,7 +224,7 @@ final class RunDocument {
                 .flatMap(List::stream)
                 .anyMatch(cell -> cell.contains("~"));
         final boolean hasPercentiles =
-                headings.contains("p50") || headings.contains("p99") || headings.contains(RAW_P99);
+                headings.contains("p50") || headings.contains("p99") || headings.contains(SuiteTable.RAW_P99_HEADING);
         final Set<String> legend = new LinkedHashSet<>();
         legend.add(Document.joinNonEmpty(
                 " ",
@@ -237,7 +233,9 @@ final class RunDocument {
                         : "Values are geometric means over forks.",
                 perMessage.isEmpty() ? "" : perMessage + ": client/server.",
                 run.hasManifest() && hasPercentiles ? Basis.LEGEND : "",
-                headings.contains(CORRECTED_P99) ? "A corrected value is a range if its two bounds disagree." : "",
+                headings.contains(SuiteTable.CORRECTED_P99_HEADING)
+                        ? "A corrected value is a range if its two bounds disagree."
+                        : "",
                 isUncertain ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
         if (isFull) {
             evaluation

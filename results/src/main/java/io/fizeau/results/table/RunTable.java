@@ -32,9 +32,6 @@ import java.util.stream.Stream;
 
 /** The results of a run as text, CSV and JSON. CSV and JSON have one record per row and metric, for every suite. */
 public record RunTable(RunEvaluation evaluation) implements CommandOutput {
-    /** The label of the header lines that contain the summary. */
-    public static final String SUMMARY = "summary";
-
     private static final String CSV_HEADER = "label,complete,suite,benchmark,scenario,compared,variant,transport,"
             + "message_bytes,rate,impair,params,wait_strategy,metric,primary,unit,better,basis,aggregation,value,min,max,"
             + "forks,uncertain,lower_bound,baseline,baseline_value,ratio,ratio_low,ratio_high,confidence,pairs,p,p_holm,threshold,"
@@ -72,7 +69,12 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
 
     @Override
     public Document document(final boolean isAbridged) {
-        return new RunDocument(this, !isAbridged || !evaluation.run().hasManifest()).document();
+        return new RunDocument(
+                        evaluation,
+                        summary(),
+                        skipped(),
+                        !isAbridged || !evaluation.run().hasManifest())
+                .document();
     }
 
     @Override
@@ -90,7 +92,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with("complete", run.manifest().complete())
                 .with("incompleteReason", run.manifest().incompleteReason())
                 .with("title", header.title())
-                .with(SUMMARY, summary())
+                .with("summary", summary())
                 .with("headlines", headlines)
                 .with("gate", gate.outcome())
                 .with("records", records().records())

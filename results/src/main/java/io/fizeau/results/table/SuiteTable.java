@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 
 /** The table of one suite: a heading for each scenario and a line for each row. Not thread-safe. */
 final class SuiteTable {
+    static final String RAW_P99_HEADING = "raw p99";
+    static final String CORRECTED_P99_HEADING = "corrected p99";
+
     private static final double NS_PER_SECOND = 1e9;
 
     private final RunEvaluation evaluation;
@@ -113,7 +116,7 @@ final class SuiteTable {
     }
 
     private List<ScenarioMember> visibleRows(final Scenario scenario) {
-        return isFull ? scenario.members() : RunDocument.withoutHarnessBaseline(scenario);
+        return isFull ? scenario.members() : scenario.withoutHarnessBaseline();
     }
 
     private String ratioHeading(final Scenario scenario) {
@@ -177,7 +180,7 @@ final class SuiteTable {
                     member -> evaluation.value(member, first).rangeText());
         }
         if (first.id().equals(Metrics.P99.id())) {
-            add(GridColumn.right(RunDocument.CORRECTED_P99), this::correctedP99);
+            add(GridColumn.right(CORRECTED_P99_HEADING), this::correctedP99);
         }
     }
 

@@ -7,9 +7,11 @@ import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * The probes of one transport in one variant and scenario.
+ * The probes of a rate sweep for one transport in one variant and scenario.
  *
  * @param key the parameters without the rate. Its benchmark is empty.
  * @param scenario the message size, the impairment and the other parameters that differ between curves.
@@ -24,6 +26,9 @@ public record SweepCurve(
         List<SweepBracket> brackets,
         List<SweepPoint> points,
         Validity setup) {
+    /** The parameter that varies along a curve. */
+    static final String RATE = "rate";
+
     /** Returns the transport, after the variant if there is one. */
     public String name() {
         return Document.joinNonEmpty(": ", key.variant(), key.transport());
@@ -31,7 +36,7 @@ public record SweepCurve(
 
     /** Returns whether a row is one of the probes. */
     public boolean contains(final Row row) {
-        return SweepTable.withoutRate(row).equals(key.params());
+        return withoutRate(row).equals(key.params());
     }
 
     /** Returns the result of the part that sustained the lowest rate. Unfinished parts count only if all are. */
@@ -64,5 +69,12 @@ public record SweepCurve(
                 .mapToDouble(SweepPoint::ratePerSecond)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns the parameters that identify the curve of a row. */
+    static Map<String, String> withoutRate(final Row row) {
+        final Map<String, String> params = new TreeMap<>(row.key().params());
+        params.remove(RATE);
+        return params;
     }
 }

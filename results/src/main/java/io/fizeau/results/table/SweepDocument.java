@@ -7,7 +7,9 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
+import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.validity.FindingKind;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -18,20 +20,24 @@ import java.util.stream.Collectors;
 
 /** The text form of a sweep: a table and the highest sustainable rate for each curve. */
 final class SweepDocument {
-    private final SweepTable table;
+    private final Run run;
+    private final SweepResult sweep;
+    private final List<SweepCurve> curves;
 
-    SweepDocument(final SweepTable table) {
-        this.table = table;
+    SweepDocument(final Run run, final SweepResult sweep, final List<SweepCurve> curves) {
+        this.run = run;
+        this.sweep = sweep;
+        this.curves = curves;
     }
 
     Document document() {
         final List<LabeledText> footer = new ArrayList<>(List.of(new LabeledText("legend", legend())));
-        footer.add(new LabeledText("run", table.run().location().toString()));
+        footer.add(new LabeledText("run", run.location().toString()));
         return new Document(
                 Document.NARROW_WIDTH,
                 title(),
-                new RunHeader(table.run()).lines(),
-                table.curves().stream()
+                new RunHeader(run).lines(),
+                curves.stream()
                         .map(curve -> new DocumentTable(
                                 Document.joinNonEmpty(", ", curve.name(), curve.scenario(), curve.waitStrategy()),
                                 grid(curve),
@@ -42,8 +48,8 @@ final class SweepDocument {
     }
 
     private String title() {
-        final Manifest manifest = table.run().manifest();
-        final List<String> slo = table.sweep().slo();
+        final Manifest manifest = run.manifest();
+        final List<String> slo = sweep.slo();
         return (manifest.complete() ? "" : "*** INCOMPLETE: " + manifest.incompleteReason() + " *** ")
                 + manifest.label() + ": " + manifest.topology() + ", latency vs. load, "
                 + (slo.isEmpty() ? "no latency limit" : "limit " + String.join(", ", slo));
@@ -54,7 +60,7 @@ final class SweepDocument {
                 GridColumn.right("offered/s"),
                 GridColumn.right("sent/s"),
                 GridColumn.right("p50"),
-                GridColumn.right(RunDocument.RAW_P99),
+                GridColumn.right(SuiteTable.RAW_P99_HEADING),
                 GridColumn.right("p99.9"),
                 GridColumn.right("lag p99"),
                 GridColumn.right("forks"),
@@ -138,7 +144,7 @@ final class SweepDocument {
         return "Raw latency from the intended send time, median over forks. lag: schedule lag of the load generator."
                 + " -: rate not reached. ~: too few samples, or schedule lag. A rate holds if 99.5 % of the scheduled"
                 + " messages were accepted, the send rate was within 0.5 % and no guarantee was violated"
-                + (table.sweep().slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
+                + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");
     }
 
     private static String verdict(final SweepPoint point) {
@@ -171,7 +177,7 @@ final class SweepDocument {
 
     private List<String> notes() {
         final List<String> notes = new ArrayList<>();
-        for (final SweepCurve curve : table.curves()) {
+        for (final SweepCurve curve : curves) {
             final String name = curve.name() + ", " + curve.scenario();
             curve.setup().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
             for (final SweepPoint point : curve.points()) {
@@ -181,11 +187,10 @@ final class SweepDocument {
                                 + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
             }
         }
-        table.run()
-                .manifest()
+        run.manifest()
                 .skipped()
                 .forEach(skipped -> notes.add("not measured: " + skipped.spec() + ": " + skipped.reason()));
-        table.run().problems().forEach(problem -> notes.add("read error: " + problem));
+        run.problems().forEach(problem -> notes.add("read error: " + problem));
         return notes;
     }
 }

@@ -5,12 +5,12 @@ import io.fizeau.results.validity.Validity;
 import java.util.List;
 
 /**
- * One offered rate. Summaries are over forks. A fork that did not reach the rate has no latency.
+ * The results at one offered rate of a sweep. Summaries are over forks. A fork that did not reach the rate has no latency.
  *
  * @param sustained the number of forks that sustained the rate.
  * @param failed the number of forks that did not.
  * @param inconclusive the number of forks without a decision.
- * @param reasons the distinct explanations of the failed and unclear forks.
+ * @param reasons the distinct explanations of the failed and inconclusive forks.
  */
 public record SweepPoint(
         double ratePerSecond,

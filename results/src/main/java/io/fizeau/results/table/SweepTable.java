@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,10 +35,9 @@ import java.util.stream.Stream;
 public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) implements CommandOutput {
     private static final String CSV_HEADER =
             "label,complete,variant,transport,wait_strategy,message_bytes,impair,params,"
-                    + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,held,failed,unclear,holds,why,"
-                    + "highest_sustained_per_s,lowest_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings,basis";
+                    + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,sustained,failed,inconclusive,outcome,reason,"
+                    + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings,basis";
 
-    private static final String RATE = "rate";
     private static final Set<String> ALWAYS_SHOWN_PARAMS =
             Set.of(Variant.PARAMETER, "transport", "messageBytes", "impair");
 
@@ -66,7 +64,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
 
     @Override
     public Document document(final boolean isAbridged) {
-        return new SweepDocument(this).document();
+        return new SweepDocument(run, sweep, curves).document();
     }
 
     @Override
@@ -130,7 +128,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with("p99Ns", point.p99Ns())
                 .with("p999Ns", point.p999Ns())
                 .with("scheduleLagP99Ns", point.scheduleLagP99Ns())
-                .with("held", point.sustained())
+                .with("sustained", point.sustained())
                 .with("failed", point.failed())
                 .with("inconclusive", point.inconclusive())
                 .with("outcome", point.outcome().label())
@@ -161,8 +159,8 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     private static SweepCurve curve(final Run run, final List<SweepBracket> brackets, final Set<String> varyingParams) {
         final RowKey key = new RowKey("", brackets.get(0).params());
         final List<Row> rows = run.rows().stream()
-                .filter(row -> withoutRate(row).equals(key.params()))
-                .sorted(Comparator.comparingDouble(row -> row.key().number(RATE)))
+                .filter(row -> SweepCurve.withoutRate(row).equals(key.params()))
+                .sorted(Comparator.comparingDouble(row -> row.key().number(SweepCurve.RATE)))
                 .toList();
         return new SweepCurve(
                 key,
@@ -188,7 +186,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         final int sustained = count(row, RateOutcome.PASS);
         final int inconclusive = count(row, RateOutcome.INCONCLUSIVE);
         return new SweepPoint(
-                row.key().number(RATE),
+                row.key().number(SweepCurve.RATE),
                 ForkMetrics.summarize(row, ForkMetrics::perSecond),
                 latency(row, "response", "p50"),
                 latency(row, "response", "p99"),
@@ -228,11 +226,5 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         return (int) row.forks().stream()
                 .filter(fork -> fork.note("sweep").equals(outcome.label()))
                 .count();
-    }
-
-    static Map<String, String> withoutRate(final Row row) {
-        final Map<String, String> params = new TreeMap<>(row.key().params());
-        params.remove(RATE);
-        return params;
     }
 }

@@ -48,7 +48,7 @@ final class TransportSettings {
 
     private static Optional<LabeledText> unequalBatches(final RunEvaluation evaluation, final Scenario scenario) {
         final Map<String, String> sizes = new LinkedHashMap<>();
-        for (final ScenarioMember member : RunDocument.withoutHarnessBaseline(scenario)) {
+        for (final ScenarioMember member : scenario.withoutHarnessBaseline()) {
             final MetricValue size = evaluation.value(member, Metrics.BATCH_SIZE);
             if (size.isPresent()) {
                 sizes.put(member.name(), size.text());

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param values numbers and strings, named as in the template of the kind.
  */
 public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Object> values) {
+    /** A problem in a larger fraction of the forks invalidates the row. A rarer one is attributed to the host. */
+    static final double MAX_AFFECTED_FRACTION = 0.25;
+
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)(?::([^}]+))?}");
 
     /** Copies the values and keeps their order. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -46,7 +47,7 @@ final class LinkRules {
             case "OK" -> Stream.empty();
             // Host stalls also delay the emulator. They are part of a raw latency, and the row reports them.
             case "DELAY_INACCURATE" ->
-                Stream.of(Finding.of(FindingKind.LINK_DELAY_INACCURATE, !OpenLoopRules.recordsStalls(row), detail));
+                Stream.of(Finding.of(FindingKind.LINK_DELAY_INACCURATE, !StallMetrics.isRecorded(row), detail));
             default -> Stream.of(Finding.invalid(FindingKind.LINK_FAULT, detail));
         };
     }

@@ -1,6 +1,5 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.ScheduleLag;
 import io.fizeau.results.metric.StallMetrics;
@@ -21,10 +20,6 @@ final class OpenLoopRules {
                 : Stream.empty();
     }
 
-    static boolean recordsStalls(final Row row) {
-        return ForkMetrics.summarize(row, StallMetrics::fraction).isPresent();
-    }
-
     private static Stream<Finding> rate(final Row row) {
         final DoubleSummaryStatistics accepted = row.successfulForks().stream()
                 .filter(fork -> !OpenLoopMetrics.isRateReached(fork))
@@ -35,7 +30,7 @@ final class OpenLoopRules {
                 ? Stream.empty()
                 : Stream.of(Finding.of(
                         FindingKind.RATE_NOT_REACHED,
-                        accepted.getCount() > ValidityRules.MAX_AFFECTED_FRACTION * forks,
+                        accepted.getCount() > Finding.MAX_AFFECTED_FRACTION * forks,
                         accepted.getCount(),
                         forks,
                         100 * OpenLoopMetrics.MIN_ACCEPTED_FRACTION,
@@ -47,7 +42,7 @@ final class OpenLoopRules {
                 .flatMap(fork -> OpenLoopMetrics.excessiveScheduleLag(fork).stream())
                 .toList();
         // Host stalls explain the schedule lag of a row that records them, and are reported separately.
-        if (lags.isEmpty() || recordsStalls(row)) {
+        if (lags.isEmpty() || StallMetrics.isRecorded(row)) {
             return Stream.empty();
         }
         final ScheduleLag worst = lags.stream().reduce(lags.get(0), (a, b) -> a.ns() >= b.ns() ? a : b);

@@ -25,9 +25,6 @@ import java.util.stream.Stream;
 
 /** The rules that produce the findings about a row. Stateless. */
 final class ValidityRules {
-    /** A problem in a larger fraction of the forks invalidates the row. A rarer one is attributed to the host. */
-    static final double MAX_AFFECTED_FRACTION = 0.25;
-
     /** The halves of a fork are compared only if it has this many iterations. */
     private static final int STEADY_MIN_ITERATIONS = 6;
     /** The halves of a steady fork differ by less than this factor. */
@@ -108,7 +105,7 @@ final class ValidityRules {
         final int forks = row.forks().size();
         return Stream.of(Finding.of(
                 FindingKind.FORKS_FAILED,
-                failed.size() > MAX_AFFECTED_FRACTION * forks,
+                failed.size() > Finding.MAX_AFFECTED_FRACTION * forks,
                 failed.size(),
                 forks,
                 reasons));

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ArtifactGeneratorTest {
     private static final String QUICK =
-            "{\"name\": \"quick\", \"what\": \"a look\", \"short\": {\"minutes\": 2, \"command\": [\"run\", \"--rounds\", \"3\","
+            "{\"name\": \"quick\", \"description\": \"a look\", \"short\": {\"minutes\": 2, \"command\": [\"run\", \"--rounds\", \"3\","
                     + " \"--\", \"-i\", \"1\"]}, \"full\": {\"minutes\": 90, \"command\": [\"run\"]}}";
     private static final String SIZES =
-            "{\"name\": \"sizes\", \"what\": \"sizes\", \"short\": {\"minutes\": 3, \"command\": [\"run\"]},"
+            "{\"name\": \"sizes\", \"description\": \"sizes\", \"short\": {\"minutes\": 3, \"command\": [\"run\"]},"
                     + " \"full\": {\"minutes\": 9, \"command\": [\"run\"]}}";
-    private static final String PAIR = "{\"name\": \"pair\", \"what\": \"two variants\","
+    private static final String PAIR = "{\"name\": \"pair\", \"description\": \"two variants\","
             + " \"short\": {\"minutes\": 1, \"command\": [\"run\"]}}";
 
     @TempDir

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClaimCheckerTest {
     private static final String RATIO =
-            "\"unit\": \"x\", \"benchmark\": \"RoundTripBenchmark.closed\", \"measure\": \"p50\","
+            "\"unit\": \"x\", \"benchmark\": \"RoundTripBenchmark.closed\", \"metric\": \"p50\","
                     + " \"params\": {\"transport\": \"mine\"},"
-                    + " \"over\": {\"benchmark\": \"RoundTripBenchmark.closed\", \"params\": {\"transport\": \"tcp-nio\"}}";
+                    + " \"denominator\": {\"benchmark\": \"RoundTripBenchmark.closed\", \"params\": {\"transport\": \"tcp-nio\"}}";
     private static final String VALUE =
-            "\"unit\": \"ns\", \"benchmark\": \"RoundTripBenchmark.closed\", \"measure\": \"p50\","
+            "\"unit\": \"ns\", \"benchmark\": \"RoundTripBenchmark.closed\", \"metric\": \"p50\","
                     + " \"params\": {\"transport\": \"mine\"}";
 
     @TempDir
@@ -99,8 +99,8 @@ class ClaimCheckerTest {
         }
         run.write();
         final String claim = "\"run\": \"links\", \"unit\": \"x\", \"benchmark\": \"LossRecoveryBenchmark.closed\","
-                + " \"measure\": \"affected.estimated:p50\", \"over\": {\"benchmark\": \"LossRecoveryBenchmark.closed\","
-                + " \"measure\": \"model:extra.rto\"}, \"value\": 1, \"tolerance\": 0.02";
+                + " \"metric\": \"affected.estimated:p50\", \"denominator\": {\"benchmark\": \"LossRecoveryBenchmark.closed\","
+                + " \"metric\": \"model:extra.rto\"}, \"value\": 1, \"tolerance\": 0.02";
         assertThat(check(claim).verdict()).isEqualTo(ClaimVerdict.HOLDS);
     }
 

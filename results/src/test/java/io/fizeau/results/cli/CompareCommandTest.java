@@ -284,7 +284,7 @@ class CompareCommandTest {
         withBroken.addAll(List.of("--more-base", truncated.toString()));
         assertThat(execute("compare", first, withBroken.toArray(String[]::new))).isEqualTo(2);
         assertThat(err.toString())
-                .isEqualTo("fizeau: " + truncated + ": is half a file: it ends inside the JSON, at line 1\n");
+                .isEqualTo("fizeau: " + truncated + ": is truncated: the JSON ends unexpectedly in line 1\n");
         assertThat(out.toString()).contains("2 and 2 sessions, the session is the sample");
     }
 
@@ -293,7 +293,8 @@ class CompareCommandTest {
         final Path empty = Files.createDirectory(temp.resolve("empty"));
         assertThat(execute("compare", List.of(empty, session("a", 1, 1)))).isEqualTo(2);
         assertThat(err.toString())
-                .isEqualTo("fizeau: " + empty + ": is no run folder: it holds neither manifest.json nor jmh/*.json\n");
+                .isEqualTo("fizeau: " + empty
+                        + ": is not a run folder: it contains neither manifest.json nor jmh/*.json\n");
         final Path newer = session("newer", 2, 1);
         Files.writeString(newer.resolve("manifest.json"), "{\"schema\": \"fizeau.manifest/2\"}");
         assertThat(execute("compare", List.of(session("b", 3, 1), newer))).isEqualTo(2);
@@ -306,7 +307,7 @@ class CompareCommandTest {
         final Path fork = pair.get(1).resolve("jmh/000.json");
         Files.writeString(fork, Files.readString(fork).substring(0, 500));
         assertThat(execute("compare", pair, "--format", "csv")).isEqualTo(2);
-        assertThat(err.toString()).contains("jmh/000.json: is half a file").hasLineCount(1);
+        assertThat(err.toString()).contains("jmh/000.json: is truncated").hasLineCount(1);
         assertThat(out.toString()).doesNotContain(",INVALID,").contains(",EQUIVALENT,");
     }
 

@@ -32,13 +32,13 @@ class ExportCommandTest {
         assertThat(out.toString()).isEqualTo(store() + ": 2 runs read" + System.lineSeparator());
         assertThat(errorLines())
                 .singleElement(as(STRING))
-                .startsWith("fizeau: " + runs().resolve("empty") + ": is no run folder");
+                .startsWith("fizeau: " + runs().resolve("empty") + ": is not a run folder");
         assertThat(export()).isZero();
         assertThat(out.toString()).isEqualTo(store() + ": 0 runs read, 2 unchanged" + System.lineSeparator());
 
         assertThat(execute("query", "select max(value) from forks where metric = 'p50'", "--store", store()))
                 .isZero();
-        assertThat(out.toString()).contains("9000", "(1 line)");
+        assertThat(out.toString()).contains("9000", "(1 row)");
     }
 
     /** Returns the error output without progress lines, which appear on a busy host. */
@@ -60,7 +60,7 @@ class ExportCommandTest {
                     .isEqualTo(2);
             assertThat(out.toString()).isEqualTo(store() + format + ": 1 run read, 1 skipped" + System.lineSeparator());
             assertThat(err.toString())
-                    .isEqualTo("fizeau: " + broken.toRealPath() + ": is half a file: it ends inside the JSON, at line 1"
+                    .isEqualTo("fizeau: " + broken.toRealPath() + ": is truncated: the JSON ends unexpectedly in line 1"
                             + System.lineSeparator());
         }
     }
@@ -72,7 +72,7 @@ class ExportCommandTest {
             Files.writeString(run("broken" + i, 9_000).resolve("manifest.json"), "{\"schema\": ");
         }
         assertThat(export()).isEqualTo(2);
-        assertThat(errorLines()).hasSize(12).allMatch(line -> line.contains("is half a file"));
+        assertThat(errorLines()).hasSize(12).allMatch(line -> line.contains("is truncated"));
     }
 
     @Test
@@ -84,11 +84,11 @@ class ExportCommandTest {
                         + System.lineSeparator());
         assertThat(execute("export", "none", "--runs", temp.toString(), "--out", store()))
                 .isEqualTo(2);
-        assertThat(err.toString()).startsWith("fizeau: none: there is no such run folder or file");
+        assertThat(err.toString()).startsWith("fizeau: none: no such run folder or file");
         assertThat(execute(
                         "query", "select 1", "--store", temp.resolve("nowhere").toString()))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("'fizeau export' makes one").hasLineCount(1);
+        assertThat(err.toString()).contains("create one with 'fizeau export'").hasLineCount(1);
     }
 
     private int export() {

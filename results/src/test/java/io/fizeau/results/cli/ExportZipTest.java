@@ -82,7 +82,7 @@ class ExportZipTest {
                 .contains("2 runs read");
         assertThat(execute(0, "export", runs.resolve(BASE).toString(), copy.toString(), "--out", tables + "2"))
                 .contains("1 run read");
-        assertThat(err.toString()).contains("copy.zip: left out, for it is the same run as " + BASE);
+        assertThat(err.toString()).contains("copy.zip: skipped as a duplicate of " + BASE);
     }
 
     @Test
@@ -132,7 +132,7 @@ class ExportZipTest {
                 Files.copy(runs.resolve(BASE).resolve(name), zip);
             }
         }
-        assertThat(execute(0, "show", file.toString())).contains("8.00 us", "jmh/001.json: there is no such file");
+        assertThat(execute(0, "show", file.toString())).contains("8.00 us", "jmh/001.json: no such file");
     }
 
     @Test
@@ -147,10 +147,10 @@ class ExportZipTest {
         assertRejected("changed.zip", bytes, "is a corrupt or unsupported ZIP file");
         assertRejected("half.zip", Arrays.copyOf(bytes, bytes.length / 2), "is a corrupt or unsupported ZIP file");
         assertRejected("text.zip", "text".getBytes(StandardCharsets.UTF_8), "is a corrupt or unsupported ZIP file");
-        assertRejected("run.jar", bytes, "is neither JSON nor a file named *.zip");
+        assertRejected("run.jar", bytes, "is neither JSON nor a *.zip file");
         assertRejected("outside.zip", zip("../readme.txt", 1), "ignored ../readme.txt (outside the run)");
         assertRejected("bomb.zip", zip("bomb/manifest.json", 100 << 20), "more than 300 times its size");
-        assertRejected("other.zip", zip("other/readme.txt", 1), "other: is no run folder");
+        assertRejected("other.zip", zip("other/readme.txt", 1), "other: is not a run folder");
     }
 
     private void assertRejected(final String name, final byte[] content, final String expectedMessage)

@@ -127,7 +127,7 @@ class ForeignJmhFilesTest {
         final Path file = file("scores.json", entry("p.B.one", "", "\"scoreError\": 0.1"), entry("p.B.two", "", FORKS));
         assertThat(execute("show", file)).isZero();
         assertThat(out.toString())
-                .contains("B.one: has a score of 1.0 ns/op and no rawData")
+                .contains("B.one: has a score of 1.0 ns/op but no rawData")
                 .contains("B.two");
     }
 
@@ -190,7 +190,7 @@ class ForeignJmhFilesTest {
         assertThat(out.toString()).contains("B.one").contains("B.two");
         Files.writeString(file, "[" + entry("p.B.one", "", FORKS) + "]\n{}");
         assertThat(execute("show", file)).isEqualTo(2);
-        assertThat(err.toString()).contains("after the JSON array, line 2 holds something else");
+        assertThat(err.toString()).contains("unexpected content in line 2, after the JSON array");
     }
 
     private static String entry(final String benchmark, final String fields, final String data) {

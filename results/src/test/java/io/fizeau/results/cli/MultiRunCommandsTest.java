@@ -37,7 +37,7 @@ class MultiRunCommandsTest {
                         + Basis.LEGEND + "\n\nstarted (UTC)")
                 .contains("\n2026-01-10 00:00:00  r10  0123456789  8.01 us 8.01-8.01      2  yes\n")
                 .contains("\n-- WORSE +12.5 %: 8.01 us to 9.01 us, p = 0.005")
-                .endsWith("1 change found in 20 valid runs (E-divisive means; how sure: docs/how-to/history.md)\n");
+                .endsWith("1 change found in 20 valid runs (E-divisive means; see docs/how-to/history.md)\n");
         assertThat(err.toString()).isEmpty();
     }
 
@@ -96,7 +96,7 @@ class MultiRunCommandsTest {
         Files.writeString(copy.resolve("jmh/001.json"), "[{");
         assertThat(execute("history", copy.toString(), intact.toString())).isZero();
         assertThat(out.toString()).containsPattern(" r10 .* 2  yes").doesNotContain("NO:");
-        assertThat(err.toString()).contains(copy + ": is a run that is here already; it counts once");
+        assertThat(err.toString()).contains(copy + ": duplicate run; it is counted once");
     }
 
     @Test
@@ -106,7 +106,7 @@ class MultiRunCommandsTest {
         Files.writeString(broken, Files.readString(broken).replace("jmh/000.json", "jmh/\\u0000.json"));
         execute("history", "--runs", runs.toString());
         assertThat(out.toString()).contains(" r10 ").contains(" r11 ");
-        assertThat(err.toString()).contains("jmh/\\x00.json: there is no such file");
+        assertThat(err.toString()).contains("jmh/\\x00.json: no such file");
     }
 
     @Test
@@ -126,9 +126,9 @@ class MultiRunCommandsTest {
         assertThat(err.toString().lines())
                 .hasSize(3)
                 .anyMatch(line ->
-                        line.startsWith("fizeau: " + runs.resolve("r12").resolve("manifest.json") + ": is half a file"))
+                        line.startsWith("fizeau: " + runs.resolve("r12").resolve("manifest.json") + ": is truncated"))
                 .anyMatch(line -> line.contains("has schema \"fizeau.manifest/2\"; this version reads"))
-                .anyMatch(line -> line.contains(runs.resolve("r20") + ": is no run folder"));
+                .anyMatch(line -> line.contains(runs.resolve("r20") + ": is not a run folder"));
     }
 
     @Test
@@ -137,7 +137,7 @@ class MultiRunCommandsTest {
         assertThat(execute("history", "--runs", runs.toString(), "--metric", "p98"))
                 .isEqualTo(2);
         assertThat(err.toString())
-                .startsWith("fizeau: no row has a metric p98; there are: p50,")
+                .startsWith("fizeau: no row has the metric p98; available: p50,")
                 .hasLineCount(1);
         err.getBuffer().setLength(0);
         assertThat(execute("history", "--runs", runs.toString(), "--level", "50%"))
@@ -219,7 +219,7 @@ class MultiRunCommandsTest {
         assertThat(out.toString()).contains("MEETS");
         assertThat(err.toString().lines())
                 .hasSize(3)
-                .anyMatch(line -> line.contains("half/manifest.json: is half a file"))
+                .anyMatch(line -> line.contains("half/manifest.json: is truncated"))
                 .anyMatch(line -> line.contains("other.json: "))
                 .anyMatch(line -> line.contains("r10: is a duplicate of another run and counts once"));
     }

@@ -98,18 +98,19 @@ class ReportOptionsTest {
         assertThat(execute("show", "--html", run.toString())).isEqualTo(2);
 
         assertThat(err.toString())
-                .isEqualTo("fizeau: histograms/000-service.hlog: is cut short: its last line has no end\n");
+                .isEqualTo("fizeau: histograms/000-service.hlog: is truncated: its last line is incomplete\n");
         assertThat(run.resolve("report.html")).exists();
     }
 
     @Test
     void shouldReportBadInputInOneLine() throws IOException {
         final Path truncated = Files.writeString(temp.resolve("half.json"), "[{");
-        assertBadInput(truncated + ": is half a file: it ends inside the JSON, at line 1", truncated.toString());
+        assertBadInput(truncated + ": is truncated: the JSON ends unexpectedly in line 1", truncated.toString());
         final Path empty = Files.createDirectory(temp.resolve("empty"));
-        assertBadInput(empty + ": is no run folder: it holds neither manifest.json nor jmh/*.json", empty.toString());
+        assertBadInput(
+                empty + ": is not a run folder: it contains neither manifest.json nor jmh/*.json", empty.toString());
         final Path none = new RunFolderBuilder(temp.resolve("none")).write();
-        assertBadInput(none.resolve("manifest.json") + ": names no forks: nothing was measured", none.toString());
+        assertBadInput(none.resolve("manifest.json") + ": lists no forks: nothing was measured", none.toString());
         final Path run = run("20260101T000000Z-old", "2026-01-01T00:00:00Z");
         final Path nowhere = temp.resolve("no/such/folder.html");
         assertBadInput(

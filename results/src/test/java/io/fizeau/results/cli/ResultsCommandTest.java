@@ -57,13 +57,13 @@ class ResultsCommandTest {
     @Test
     void shouldReportBadInputInOneLine() throws IOException {
         assertBadInput(
-                "fizeau: " + temp.resolve("none") + ": there is no such run folder or file",
+                "fizeau: " + temp.resolve("none") + ": no such run folder or file",
                 "show",
                 temp.resolve("none").toString());
         assertBadInput("fizeau: " + temp + ": holds no run", "show", "--runs", temp.toString());
         final Path truncated = Files.writeString(temp.resolve("half.json"), "[{");
         assertBadInput(
-                "fizeau: " + truncated + ": is half a file: it ends inside the JSON, at line 1",
+                "fizeau: " + truncated + ": is truncated: the JSON ends unexpectedly in line 1",
                 "show",
                 truncated.toString());
         assertBadInput("fizeau: Unknown option '--colour'. See 'fizeau show --help'.", "show", "--colour");

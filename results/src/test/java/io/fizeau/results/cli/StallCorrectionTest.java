@@ -11,7 +11,6 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.Basis;
 import io.fizeau.results.metric.CorrectedLatency;
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
@@ -167,7 +166,7 @@ class StallCorrectionTest {
     void shouldCompareTheCorrectedValueThatTheTableShows() {
         row("udp", round -> p99(100, 120, 105));
         final Row row = RunReader.read(builder.write()).rows().get(0);
-        assertThat(RowMetrics.find(row, RowMetrics.CORRECTED_P99)
+        assertThat(RowMetrics.find(row, Metrics.CORRECTED_P99_ID)
                         .orElseThrow()
                         .of(row.forks().get(0)))
                 .isEqualTo(CorrectedLatency.of(row, "p99").orElseThrow().highNs())
@@ -214,7 +213,7 @@ class StallCorrectionTest {
     @Test
     void shouldShowTheMaxOfAllForks() {
         row("udp", round -> Map.of("response:max", round == 1 ? 900.0 : 100.0));
-        assertThat(MetricValue.of(RunReader.read(builder.write()).rows().get(0), Metrics.MAX)
+        assertThat(RowMetrics.value(RunReader.read(builder.write()).rows().get(0), Metrics.MAX)
                         .value())
                 .isEqualTo(900);
     }

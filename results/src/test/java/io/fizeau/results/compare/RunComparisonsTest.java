@@ -169,7 +169,7 @@ class RunComparisonsTest {
                 DEFAULT_OPTIONS);
         assertThat(comparison.problems())
                 .containsExactly(
-                        "Parser.parse size=10: the baseline has time in ns, the candidate has rate in 1/s: it was"
+                        "Parser.parse size=10: the baseline has time in ns, the candidate has throughput in 1/s: it was"
                                 + " measured in another mode; not compared");
         assertThat(comparison.comparisons())
                 .extracting(MetricComparison::verdict)
@@ -393,7 +393,7 @@ class RunComparisonsTest {
                 "{\"score\": 1, \"scoreUnit\": \"ops/s\", \"rawData\": [[%f]]}",
                 "{\"score\": 1, \"scoreUnit\": \"ops/ms\", \"rawData\": [[%f]]}", "thrpt");
         final MetricComparison rate =
-                findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "rate");
+                findComparison(compare(side(pair.get(0)), side(pair.get(1)), DEFAULT_OPTIONS), "throughput");
         assertThat(rate.verdict()).isEqualTo(Verdict.BETTER);
         assertThat(rate.ratio().ratio()).isCloseTo(1000, within(1e-6));
         assertThat(rate.logRegression()).isNegative();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures the end-to-end latency of {@code compare} and {@code show} on a generated pair of runs. Each command runs as
- * a process with the JVM flags of {@code ./fizeau}, so JVM startup is included. See docs/how-to/comparing.md for usage.
+ * a process with the JVM flags of {@code ./fizeau}, so JVM startup is included.
  */
 public final class CommandLatencyBenchmark {
     private static final int REPETITIONS = 5;

@@ -25,7 +25,7 @@ class HistoriesTest {
         final HistoryCollector collector = new HistoryCollector(
                 options, ShortNames.ofFiles(runs.stream().map(Run::location).toList()));
         runs.forEach(collector::add);
-        return collector.histories();
+        return Histories.of(collector);
     }
 
     private static final HistoryOptions P50 = HistoryOptions.of("p50");

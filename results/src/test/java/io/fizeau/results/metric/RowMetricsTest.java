@@ -42,9 +42,9 @@ final class RowMetricsTest {
         final List<Row> rows = RunReader.read(file).rows();
 
         assertHeadline(rows.get(0), "time", "ns", MetricDirection.LOWER, 3_000);
-        assertHeadline(rows.get(1), "rate", "1/s", MetricDirection.HIGHER, 4_000);
+        assertHeadline(rows.get(1), "throughput", "1/s", MetricDirection.HIGHER, 4_000);
         assertHeadline(rows.get(2), "score", "furlongs", MetricDirection.LOWER, 5);
-        assertThat(RowMetrics.find(rows.get(0), "rate")).isEmpty();
+        assertThat(RowMetrics.find(rows.get(0), "throughput")).isEmpty();
         final RowMetric allocated =
                 RowMetrics.find(rows.get(0), "gc.alloc.rate.norm").orElseThrow();
         assertThat(allocated.unit()).isEqualTo("B/op");

@@ -3,8 +3,8 @@ package io.fizeau.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.stats.Summary;
@@ -20,7 +20,7 @@ class CurveChartsTest {
                 .filteredOn(OpenLoopMetrics::isOpenLoop)
                 .isNotEmpty()
                 .allSatisfy(row -> {
-                    final Summary table = MetricValue.of(row, Metrics.P99).forks();
+                    final Summary table = RowMetrics.value(row, Metrics.P99).forks();
                     final ChartPoint chart = new CurveCharts()
                             .points(run, row, "response", true).stream()
                                     .filter(mark -> mark.x() == 99)

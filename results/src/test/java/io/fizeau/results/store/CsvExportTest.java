@@ -54,7 +54,7 @@ class CsvExportTest {
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,basis");
         assertThat(header(out, "brackets"))
-                .isEqualTo("run,variant,transport,message_bytes,impair,part,sustained_per_s,failed_per_s,state,why");
+                .isEqualTo("run,variant,transport,message_bytes,impair,part,sustained_per_s,failed_per_s,state,reason");
         assertThat(out.resolve("colours.json")).content().contains("\"tcp-nio\"");
         try (Stream<Path> files = Files.list(out)) {
             assertThat(files).hasSize(StoreTable.values().length + 1);

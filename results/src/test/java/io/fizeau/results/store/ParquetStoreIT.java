@@ -257,8 +257,8 @@ class ParquetStoreIT {
         final Path catalog = store.resolve("store.json");
         final String text = Files.readString(catalog);
 
-        Files.writeString(catalog, text.replace("fizeau.store/4", "fizeau.store/1"));
-        assertRejected("has schema \"fizeau.store/1\"; this version reads \"fizeau.store/4\"", run);
+        Files.writeString(catalog, text.replace(StoreCatalog.SCHEMA, "fizeau.store/1"));
+        assertRejected("has schema \"fizeau.store/1\"; this version reads \"" + StoreCatalog.SCHEMA + "\"", run);
         Files.writeString(catalog, text.substring(0, text.length() / 2));
         assertRejected("is not JSON, or is truncated", run);
         Files.delete(catalog);
@@ -269,6 +269,24 @@ class ParquetStoreIT {
             assertRejected("is locked by another export", run);
         }
         assertThat(export(run).unchangedCount()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldRefuseToUpdateOrQueryStoreOfEarlierFormatAndKeepItsFiles() throws IOException {
+        final Path run = StoreFixture.run(runs, "run", 1, 8_000);
+        export(run);
+        final Path catalog = store.resolve("store.json");
+        final String earlier = Files.readString(catalog).replace(StoreCatalog.SCHEMA, "fizeau.store/4");
+        Files.writeString(catalog, earlier);
+
+        assertRejected("Another version of Fizeau wrote this store", run);
+        assertThatThrownBy(
+                        () -> StoreQuery.execute(store, "SELECT * FROM runs", 60, collectingHandler(new ArrayList<>())))
+                .isInstanceOf(ResultsException.class)
+                .hasMessageContaining("Another version of Fizeau wrote this store")
+                .hasMessageEndingWith("remove " + store + " and export again");
+        assertThat(catalog).hasContent(earlier);
+        assertStoreContains(run);
     }
 
     private void assertRejected(final String message, final Path run) {

@@ -48,11 +48,11 @@ class SweepTableTest {
         assertThat(text.lines().filter(line -> line.matches(" *(8000|11.31k|16k|32k) .*")))
                 .hasSize(4)
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("20.0 us", "60.0 us", " 1  holds"),
-                        line -> assertThat(line).contains("22.0 us", "disputed (sustained in 1 of 2): p99 120.0 us"),
-                        line -> assertThat(line).contains("fails: p99 400.0 us, limit p99=100us"),
+                        line -> assertThat(line).contains("20.0 us", "60.0 us", " 1  pass"),
+                        line -> assertThat(line).contains("22.0 us", "inconsistent (sustained in 1 of 2): p99 120.0 us"),
+                        line -> assertThat(line).contains("fail: p99 400.0 us, limit p99=100us"),
                         line -> assertThat(line)
-                                .contains("  -  ", "fails: sent 61.0 %")
+                                .contains("  -  ", "fail: sent 61.0 %")
                                 .doesNotContain("900 us"));
         assertThat(text.replaceAll("\\s+", " "))
                 .contains(
@@ -96,9 +96,9 @@ class SweepTableTest {
         final String text = OutputFormat.TEXT.write(table(), true);
         assertThat(text.lines().filter(line -> line.matches(" *(8000|16k|32k) .*")))
                 .satisfiesExactly(
-                        line -> assertThat(line).endsWith(" 1  holds"),
-                        line -> assertThat(line).endsWith(" 1  INVALID, holds"),
-                        line -> assertThat(line).contains(" 1  fails: sent 61.0 %"));
+                        line -> assertThat(line).endsWith(" 1  pass"),
+                        line -> assertThat(line).endsWith(" 1  INVALID, pass"),
+                        line -> assertThat(line).contains(" 1  fail: sent 61.0 %"));
         assertThat(text.replaceAll("\\s+", " "))
                 .contains("max rate 8000/s is the highest valid rate; 16k/s was sustained by all forks, but is"
                         + " INVALID; 32k/s failed in all")
@@ -109,7 +109,7 @@ class SweepTableTest {
                         .skip(2)
                         .findFirst()
                         .orElseThrow())
-                .contains(",holds,,8000,32000,FOUND,1,false,false,CPUS_OVERSUBSCRIBED,");
+                .contains(",pass,,8000,32000,FOUND,1,false,false,CPUS_OVERSUBSCRIBED,");
         final JsonNode curve = new ObjectMapper()
                 .readTree(OutputFormat.JSON.write(table(), true))
                 .path("curves")
@@ -170,9 +170,9 @@ class SweepTableTest {
                         header -> assertThat(header).startsWith("label,complete,variant,transport"),
                         line -> assertThat(line)
                                 .startsWith("test,true,,tcp-nio,spinning,32,,")
-                                .contains(",20000,60000,", ",1,0,0,holds,,8000,8300,FOUND"),
+                                .contains(",20000,60000,", ",1,0,0,pass,,8000,8300,FOUND"),
                         line -> assertThat(line)
-                                .contains(",16000,", ",0,1,0,fails,sent 61.0 % of the rate,8000,8300,FOUND"));
+                                .contains(",16000,", ",0,1,0,fail,sent 61.0 % of the rate,8000,8300,FOUND"));
         final JsonNode curve = new ObjectMapper()
                 .readTree(OutputFormat.JSON.write(table(), true))
                 .path("curves")

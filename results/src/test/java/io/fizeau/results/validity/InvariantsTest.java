@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
@@ -112,7 +112,7 @@ class InvariantsTest {
                 .isEqualTo(isKnownFaulty ? List.of("failover:detection") : List.of());
         for (final Row row : run.rows()) {
             assertThat(Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
-                            .map(metric -> MetricValue.of(row, metric).value())
+                            .map(metric -> RowMetrics.value(row, metric).value())
                             .filter(Double::isFinite))
                     .as("%s", row.key())
                     .isSorted();

@@ -102,6 +102,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
 
     @Override
     protected void release() {
+        memory.close();
         node.requestHousekeeping();
     }
 
@@ -142,10 +143,9 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         node.requestHousekeeping();
     }
 
-    /** Frees the reassembly buffer of a closed connection. Called by the polling thread. */
-    void releaseMemory() {
+    /** Discards the reassembly buffer of a closed connection. Called by the polling thread. */
+    void discardReassembly() {
         reassembly = null;
-        memory.close();
     }
 
     /** Delivers up to {@code limit} messages and returns the number consumed. Called by the polling thread. */
@@ -154,13 +154,15 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         if (in == null) {
             return 0;
         }
-        final int fragments = in.controlledPoll(this, limit);
-        final int messages = partialFragments == 0 ? fragments : deliverFragmented(in, fragments, limit);
-        if (isDelivering) {
-            isDelivering = false;
-            lifecycle.endDelivery();
+        try {
+            final int fragments = in.controlledPoll(this, limit);
+            return partialFragments == 0 ? fragments : deliverFragmented(in, fragments, limit);
+        } finally {
+            if (isDelivering) {
+                isDelivering = false;
+                lifecycle.endDelivery();
+            }
         }
-        return messages;
     }
 
     @Override
@@ -261,7 +263,7 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
      */
     private Action onPeerEndMarker() {
         final AeronSender out = outbound;
-        if (out == null || !out.isShutdown()) {
+        if (out == null || !lifecycle.isOpen() || !out.isShutdown()) {
             close(CloseReason.PEER_CLOSED);
             return Action.BREAK;
         }
@@ -294,11 +296,12 @@ final class AeronConnection extends BaseConnection implements ControlledFragment
         if (listener != null) {
             listener.onRejected();
         }
-        close(CloseReason.PROTOCOL_ERROR);
+        // Report first, because the close may invoke onClosed at once.
         node.errors()
                 .onError(new TransportException(
                         listener == null ? NextStep.FAIL_RUN : NextStep.CONTINUE,
                         "aeron rejected " + remoteAddress().text() + ": " + cause.getMessage()));
+        close(CloseReason.PROTOCOL_ERROR);
     }
 
     /** Reassembles fragmented messages. The buffer grows on demand, up to the max message length. Not thread-safe. */

@@ -2,42 +2,17 @@ package io.fizeau.transports.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.Counter;
-import io.aeron.Subscription;
-import io.aeron.status.ChannelEndpointStatus;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.CountersReader;
 
-/**
- * Utilities for binding: resolving a subscription's port, and exclusive use of an address, which Aeron does not
- * enforce.
- */
+/** Utilities for the exclusive use of a listen address, which Aeron does not enforce. */
 final class AeronEndpoints {
     /** A counter type ID in the range reserved for applications. Fizeau measured the speed of light in 1849. */
     private static final int CLAIM_TYPE_ID = 1849;
 
-    private static final long BIND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-
     private AeronEndpoints() {}
-
-    /** Waits until a subscription's socket is bound, and returns host and port. */
-    static String awaitBound(final DriverClient link, final Subscription subscription) {
-        final long startNs = System.nanoTime();
-        String endpoint = subscription.resolvedEndpoint();
-        while (endpoint == null) {
-            if (subscription.channelStatus() == ChannelEndpointStatus.ERRORED
-                    || System.nanoTime() - startNs > BIND_TIMEOUT_NS
-                    || link.isClosed()) {
-                throw new TransportException(NextStep.RETRY, "the media driver did not bind " + subscription.channel());
-            }
-            link.invokeAgents();
-            Thread.onSpinWait();
-            endpoint = subscription.resolvedEndpoint();
-        }
-        return endpoint;
-    }
 
     /**
      * Claims an address among all clients of a driver. The claim is a counter, which the driver frees when its owner

@@ -86,7 +86,11 @@ final class AeronNode implements Node {
     @Override
     public Connection connect(final Address address, final ConnectionHandler handler) {
         final AeronTarget target = medium.parseAddress(address);
-        enter();
+        // A callback may connect. Its poll must stay inside the guard, or a concurrent close would unmap its buffers.
+        final boolean isInCallback = closeGuard.isInside();
+        if (!isInCallback) {
+            enter();
+        }
         try {
             final DriverClient link = links.forClient(target);
             final AeronConnection connection = new AeronConnection(this, link, handler, address, null);
@@ -99,7 +103,9 @@ final class AeronNode implements Node {
             }
             return connection;
         } finally {
-            closeGuard.exit();
+            if (!isInCallback) {
+                closeGuard.exit();
+            }
         }
     }
 
@@ -132,10 +138,10 @@ final class AeronNode implements Node {
             final AeronConnection[] remaining = connections;
             for (final AeronConnection connection : remaining) {
                 connection.close(CloseReason.LOCAL);
-                closeQueue.add(connection);
+                closeQueue.addConnection(connection.outbound(), connection.image());
             }
             for (final AeronConnection connection : remaining) {
-                connection.releaseMemory();
+                connection.discardReassembly();
             }
             handshakes.clear();
             closeQueue.releaseAll();
@@ -221,8 +227,8 @@ final class AeronNode implements Node {
         for (final AeronConnection connection : connections) {
             if (connection.state() == ConnectionState.CLOSED) {
                 remove(connection);
-                closeQueue.add(connection);
-                connection.releaseMemory();
+                closeQueue.addConnection(connection.outbound(), connection.image());
+                connection.discardReassembly();
                 workCount++;
             }
         }
@@ -300,7 +306,7 @@ final class AeronNode implements Node {
                     streamId,
                     image -> handshakes.onImage(image, () -> listener[0]),
                     () -> needsHousekeeping = true);
-            final String endpoint = target.endpoint().isEmpty() ? "" : AeronEndpoints.awaitBound(link, subscription);
+            final String endpoint = target.endpoint().isEmpty() ? "" : link.awaitBound(subscription);
             final Address bound = medium.listenerAddress(target, endpoint, link.directory, streamId);
             final Counter claim = AeronEndpoints.claim(
                     link.aeron, medium.channel(medium.parseAddress(bound)), streamId, target.address());

@@ -20,8 +20,9 @@ final class DeferredCloseQueue {
 
     private final List<PendingClose> pending = new ArrayList<>();
 
-    void add(final AeronConnection connection) {
-        pending.add(new PendingClose(connection.outbound(), null, connection.image()));
+    /** Adds the streams of a closed connection, which are null if it never opened. */
+    void addConnection(final @Nullable AeronSender outbound, final @Nullable Image image) {
+        pending.add(new PendingClose(outbound, null, image));
     }
 
     /** Adds the streams of a handshake that did not complete. */

@@ -8,6 +8,7 @@ import io.aeron.exceptions.ClientTimeoutException;
 import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.aeron.exceptions.DriverTimeoutException;
 import io.aeron.exceptions.StorageSpaceException;
+import io.aeron.status.ChannelEndpointStatus;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
@@ -34,6 +35,7 @@ final class DriverClient {
 
     private static final long AWAIT_MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(10);
     private static final long AWAIT_MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long BIND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int UDP_RESPONSE_STREAM_ID = 1002;
     private static final int KEEP_ALIVES_PER_TIMEOUT = 8;
 
@@ -112,8 +114,25 @@ final class DriverClient {
         return conductor.invoke();
     }
 
+    /** Waits until a subscription's socket is bound, and returns host and port. */
+    String awaitBound(final Subscription subscription) {
+        final long startNs = System.nanoTime();
+        String endpoint = subscription.resolvedEndpoint();
+        while (endpoint == null) {
+            if (subscription.channelStatus() == ChannelEndpointStatus.ERRORED
+                    || System.nanoTime() - startNs > BIND_TIMEOUT_NS
+                    || isClosed()) {
+                throw new TransportException(NextStep.RETRY, "the media driver did not bind " + subscription.channel());
+            }
+            invokeAgents();
+            Thread.onSpinWait();
+            endpoint = subscription.resolvedEndpoint();
+        }
+        return endpoint;
+    }
+
     /** Runs one duty cycle of the driver and the client conductor, for setup code that blocks. */
-    void invokeAgents() {
+    private void invokeAgents() {
         if (driverInvoker != null) {
             driverInvoker.invoke();
         }
@@ -156,7 +175,7 @@ final class DriverClient {
             final int streamId =
                     isUdp(channel) ? UDP_RESPONSE_STREAM_ID : (int) aeron.nextCorrelationId() | Integer.MIN_VALUE;
             final Subscription subscription = subscribe(channel, streamId, onImage, onUnavailableImage);
-            final int port = isUdp(channel) ? portOf(AeronEndpoints.awaitBound(this, subscription)) : 0;
+            final int port = isUdp(channel) ? portOf(awaitBound(subscription)) : 0;
             existing = new ResponseSubscription(subscription, port, streamId);
             responseSubscriptions.put(channel, existing);
         }

@@ -25,10 +25,7 @@ record DriverErrorHandler(ErrorHandler errors, Path directory, DriverConfig conf
 
     /** Returns the exception for a log buffer that does not fit its file system. */
     TransportException insufficientSpace(final Throwable cause) {
-        return EmbeddedDriver.LogBufferSpace.insufficientSpace(
-                directory,
-                EmbeddedDriver.LogBufferSpace.logBytes(config.termBytes()),
-                "term=" + config.termBytes(),
-                cause);
+        return LogBufferSpace.insufficientSpace(
+                directory, LogBufferSpace.logBytes(config.termBytes()), "termLength=" + config.termBytes(), cause);
     }
 }

@@ -10,7 +10,6 @@ import io.fizeau.core.transport.ThreadRoleKind;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +50,7 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
         final Path directory = ownedDirectory.path();
         try {
             if (LogBufferSpace.usableBytes(directory) < FIXED_BYTES) {
-                throw LogBufferSpace.insufficientSpace(directory, FIXED_BYTES, "no option", null);
+                throw LogBufferSpace.insufficientSpace(directory, FIXED_BYTES, null, null);
             }
             checkSocketBuffer(config.socketBufferBytes());
             return new EmbeddedDriver(
@@ -147,43 +146,5 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 .clientLivenessTimeoutNs(config.inactivityTimeoutNs())
                 .publicationUnblockTimeoutNs(2 * config.inactivityTimeoutNs())
                 .publicationLingerTimeoutNs(Math.min(LINGER_NS, config.inactivityTimeoutNs()));
-    }
-
-    /**
-     * Space checks for log buffers. They run in advance, because writing to a mapped file on a full file system crashes
-     * the JVM.
-     */
-    static final class LogBufferSpace {
-        private static final int TERM_COUNT = 3;
-        private static final int PAGE_BYTES = 4096;
-
-        private LogBufferSpace() {}
-
-        /** Returns the size of the log buffer for one direction of a connection. */
-        static long logBytes(final int termBytes) {
-            return (long) TERM_COUNT * termBytes + PAGE_BYTES;
-        }
-
-        static long usableBytes(final Path directory) {
-            try {
-                final Path existing = Files.exists(directory) ? directory : directory.getParent();
-                return existing == null
-                        ? Long.MAX_VALUE
-                        : Files.getFileStore(existing).getUsableSpace();
-            } catch (final IOException e) {
-                // Unknown: let Aeron try.
-                return Long.MAX_VALUE;
-            }
-        }
-
-        static TransportException insufficientSpace(
-                final Path directory, final long neededBytes, final String option, final @Nullable Throwable cause) {
-            return new TransportException(
-                    NextStep.FAIL_RUN,
-                    "not enough space for Aeron's buffers in " + directory + ": " + neededBytes + " bytes are needed, "
-                            + usableBytes(directory) + " are free; " + option
-                            + " determines the size, or enlarge the file system that holds the directory",
-                    cause == null ? new IOException("no space left") : cause);
-        }
     }
 }

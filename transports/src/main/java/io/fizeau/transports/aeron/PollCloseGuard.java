@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Blocks the close of a node until the polling thread has left its poll. A poll accesses mapped memory, and an
  * access after unmapping crashes the JVM.
  *
- * <p>One thread at a time enters and exits. Any thread may close.
+ * <p>One thread at a time enters and exits; the guard is not reentrant. Any thread may close.
  *
  * @implNote An IPC poll takes a few nanoseconds, and a full fence would double that. Entering is therefore an
  *     opaque store followed by a load, which the CPU may reorder. Closing compensates by waiting {@link #GRACE_NS}
@@ -52,6 +52,11 @@ final class PollCloseGuard {
 
     void exit() {
         INSIDE.setRelease(this, false);
+    }
+
+    /** Returns whether the section is entered already. Only the thread that may enter can rely on the result. */
+    boolean isInside() {
+        return isInside;
     }
 
     /** Records the calling thread as the polling thread. */

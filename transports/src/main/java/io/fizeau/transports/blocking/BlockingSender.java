@@ -48,8 +48,11 @@ final class BlockingSender extends StreamSender {
 
     @Override
     protected SendStatus doSend(final DirectBuffer buffer, final int offset, final int length) {
-        if (isBroken() || isOutputShutdown || !lifecycle.isOpen()) {
+        if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
+        }
+        if (isBroken() || isOutputShutdown) {
+            return SendStatus.CLOSED;
         }
         if (length > maxMessageBytes) {
             return SendStatus.TOO_LONG;
@@ -68,8 +71,11 @@ final class BlockingSender extends StreamSender {
 
     @Override
     protected SendStatus doFlush() {
-        if (isBroken() || !lifecycle.isOpen()) {
+        if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
+        }
+        if (isBroken()) {
+            return SendStatus.CLOSED;
         }
         return writer.isEmpty() || write() ? SendStatus.ACCEPTED : SendStatus.CLOSED;
     }

@@ -34,7 +34,7 @@ public record ClusterSettings(
      * @throws TransportException if a value is out of range, or if the two quorums need not intersect.
      */
     public ClusterSettings {
-        require(nodeCount >= 1 && nodeCount <= MAX_NODES, "members=" + nodeCount + " must be from 1 to 31");
+        require(nodeCount >= 1 && nodeCount <= MAX_NODES, "nodes=" + nodeCount + " must be from 1 to 31");
         require(
                 electionQuorum >= 1 && electionQuorum <= nodeCount && commitQuorum >= 1 && commitQuorum <= nodeCount,
                 "quorums of " + electionQuorum + " and " + commitQuorum + " are invalid: a quorum must have 1 to "

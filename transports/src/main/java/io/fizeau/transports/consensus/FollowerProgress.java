@@ -1,10 +1,13 @@
 package io.fizeau.transports.consensus;
 
-/** The replication state of one node. Times are from the local clock. */
+/** The replication state that a leader or candidate keeps for one cluster node. Times are from the local clock. */
 final class FollowerProgress {
+    /** The {@link #matchIndex} before the follower has responded. */
+    static final long UNKNOWN = -1;
+
     final int nodeId;
-    /** The highest index up to which its log matches the leader's. */
-    long matchIndex = LeaderReplicator.UNKNOWN;
+    /** The highest index up to which the follower's log matches the leader's. */
+    long matchIndex = UNKNOWN;
     /** The next index to send or, during an election, to request from the voter. */
     long nextIndex;
 

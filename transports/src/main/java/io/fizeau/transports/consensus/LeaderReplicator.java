@@ -4,7 +4,6 @@ import java.util.Arrays;
 
 /** The per-node state of a leader or candidate, and the replication of entries and snapshots. Not thread-safe. */
 final class LeaderReplicator {
-    static final long UNKNOWN = -1;
     private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
     private static final int MAX_BACKOFF_COUNT = 6;
@@ -39,7 +38,7 @@ final class LeaderReplicator {
     /** Resets all peers for an election, starting from the first uncommitted entry. */
     void startElection() {
         for (final FollowerProgress peer : peers) {
-            peer.matchIndex = UNKNOWN;
+            peer.matchIndex = FollowerProgress.UNKNOWN;
             peer.nextIndex = log.commitIndex + 1;
             peer.backoffCount = 0;
             forceSend(peer);
@@ -60,7 +59,7 @@ final class LeaderReplicator {
         selfAckedIndex = log.commitIndex;
         entries.clearAllAcks();
         for (final FollowerProgress peer : peers) {
-            peer.nextIndex = peer.matchIndex == UNKNOWN ? log.lastIndex + 1 : peer.matchIndex + 1;
+            peer.nextIndex = peer.matchIndex == FollowerProgress.UNKNOWN ? log.lastIndex + 1 : peer.matchIndex + 1;
             peer.incarnation = 0;
             peer.lastResponseNs = log.nowNs;
             forceSend(peer);
@@ -122,7 +121,7 @@ final class LeaderReplicator {
             peer.snapshot.index = 0;
         }
         boolean isReady = true;
-        if (peer.matchIndex != UNKNOWN) {
+        if (peer.matchIndex != FollowerProgress.UNKNOWN) {
             if (peer.nextIndex > peer.matchIndex + 1 && log.nowNs - peer.lastProgressNs >= retransmitTimeoutNs(peer)) {
                 peer.nextIndex = peer.matchIndex + 1;
                 peer.backoffCount = Math.min(MAX_BACKOFF_COUNT, peer.backoffCount + 1);
@@ -196,7 +195,7 @@ final class LeaderReplicator {
         final FollowerProgress peer = peers[nodeId];
         final long matchIndex = received.commit();
         peer.lastResponseNs = log.nowNs;
-        if (peer.matchIndex == UNKNOWN || received.incarnation() != peer.incarnation) {
+        if (peer.matchIndex == FollowerProgress.UNKNOWN || received.incarnation() != peer.incarnation) {
             // After a restart, its log may be shorter or longer than what it had acknowledged.
             peer.incarnation = received.incarnation();
             peer.matchIndex = matchIndex;
@@ -242,7 +241,7 @@ final class LeaderReplicator {
     private boolean sendSnapshot(final FollowerProgress peer) {
         final LogSnapshot snapshot = peer.snapshot;
         if (snapshot.index <= peer.matchIndex) {
-            snapshot.take(log);
+            log.takeSnapshot(snapshot);
             peer.snapshotOffset = 0;
             peer.isChunkInFlight = false;
         }

@@ -45,7 +45,7 @@ sealed interface LogMemory {
         }
     }
 
-    /** The reservation for MicroRaftReplica, which retains a snapshot interval of entries and a tenth of the previous one. */
+    /** The reservation for MicroRaft, which retains a snapshot interval of entries and a tenth of the previous one. */
     final class CompactedLogMemory implements LogMemory {
         private static final int SEGMENT_COMMANDS = MicroRaftReplica.COMMITS_BEFORE_SNAPSHOT / 10;
         private static final int SEGMENTS = 12;

@@ -2,7 +2,7 @@ package io.fizeau.transports.consensus;
 
 import org.agrona.ExpandableArrayBuffer;
 
-/** The state machine's state after a committed entry. */
+/** A snapshot of the replicated state machine after a committed log entry. */
 final class LogSnapshot {
     final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
     /** The last included index, or 0 if there is no snapshot. */
@@ -11,10 +11,4 @@ final class LogSnapshot {
     long ballot;
     /** The length of the state in bytes. */
     int length;
-
-    void take(final ReplicatedLog log) {
-        index = log.commitIndex;
-        ballot = log.entries.ballot(index);
-        length = log.saveSnapshot(state);
-    }
 }

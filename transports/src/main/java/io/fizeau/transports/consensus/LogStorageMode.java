@@ -1,6 +1,6 @@
 package io.fizeau.transports.consensus;
 
-/** The storage of a node's log. */
+/** The storage of a cluster node's log. */
 enum LogStorageMode {
     MEMORY,
     FILE

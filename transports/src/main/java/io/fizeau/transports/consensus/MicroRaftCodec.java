@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Codec for MicroRaftReplica messages: type, sender, term, up to five numeric fields, and entries with term, length and
+ * Codec for MicroRaft messages: type, sender, term, up to five numeric fields, and entries with term, length and
  * content. Entry indices follow from the previous log index. Not thread-safe.
  */
 final class MicroRaftCodec {
@@ -51,7 +51,7 @@ final class MicroRaftCodec {
         this.endpoints = endpoints;
     }
 
-    /** Encodes a message and returns its length. Entries that do not fit are omitted, and MicroRaftReplica sends them next. */
+    /** Encodes a message and returns its length. Entries that do not fit are omitted, and MicroRaft sends them next. */
     int write(final RaftMessage message, final MutableDirectBuffer buffer) {
         buffer.putInt(SENDER_OFFSET, endpoints.indexOf(message.getSender()));
         buffer.putLong(TERM_OFFSET, message.getTerm());
@@ -117,7 +117,7 @@ final class MicroRaftCodec {
 
     private static TransportException unsupported(final String feature) {
         return TransportException.badRequest(
-                "MicroRaftReplica tried to send " + feature + ", which this adapter does not support");
+                "MicroRaft tried to send " + feature + ", which this adapter does not support");
     }
 
     /** Decodes a message encoded by {@link #write}. */

@@ -32,9 +32,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica backed by the MicroRaftReplica library, for comparison with {@link Raft}. It uses the same thread and transport.
+ * A replica backed by the MicroRaft library, for comparison with {@link Raft}. It uses the same thread and transport.
  *
- * <p>MicroRaftReplica keeps only one AppendEntries request in flight per follower and allocates for each command. Its clock is
+ * <p>MicroRaft keeps only one AppendEntries request in flight per follower and allocates for each command. Its clock is
  * scaled, because it configures heartbeats in whole seconds. Not thread-safe.
  */
 final class MicroRaftReplica implements Replica {
@@ -171,7 +171,7 @@ final class MicroRaftReplica implements Replica {
         leaderBallot = report.getRole() == RaftRole.LEADER ? report.getTerm().getTerm() : -1;
     }
 
-    /** Runs MicroRaftReplica's tasks on the node's thread. */
+    /** Runs MicroRaft's tasks on the node's thread. */
     private final class TaskExecutor implements RaftNodeExecutor {
         private final Queue<Runnable> ready = new ArrayDeque<>();
         private final PriorityQueue<ScheduledTask> scheduled =
@@ -212,7 +212,7 @@ final class MicroRaftReplica implements Replica {
     }
 
     private final class TransportAdapter implements Transport {
-        /** Sends a message, retrying on back pressure. MicroRaftReplica resends the entries that do not fit. */
+        /** Sends a message, retrying on back pressure. MicroRaft resends the entries that do not fit. */
         @Override
         public void send(final RaftEndpoint target, final RaftMessage message) {
             final int length = codec.write(message, out);

@@ -1,6 +1,6 @@
 package io.fizeau.transports.consensus;
 
-/** The result of proposing a command. */
+/** The result of proposing a command to a {@link Replica}. */
 public enum ProposalStatus {
     /** The command is in the log or was already executed. A reply follows unless this node loses leadership. */
     ACCEPTED,

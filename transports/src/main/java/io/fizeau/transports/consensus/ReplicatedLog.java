@@ -2,7 +2,6 @@ package io.fizeau.transports.consensus;
 
 import io.fizeau.core.random.SplitMix64;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 
 /**
  * One node of a replicated log, without sockets or a clock. Its inputs are messages, commands and time; its outputs are
@@ -216,7 +215,7 @@ public abstract class ReplicatedLog implements Replica {
         storage.fsync();
         outbox.release(storage, outboxSink);
         if (storage.needsCompaction() && commitIndex > 0) {
-            snapshot.take(this);
+            takeSnapshot(snapshot);
             storage.writeSnapshot(snapshot.index, snapshot.ballot, lastIndex, snapshot.state, snapshot.length);
             persistedCommitIndex = snapshot.index;
         }
@@ -530,9 +529,11 @@ public abstract class ReplicatedLog implements Replica {
         sendAck(from, 1, 0, 0);
     }
 
-    /** Serializes the state after the last committed entry and returns its length. */
-    final int saveSnapshot(final MutableDirectBuffer to) {
-        return sessions.save(to);
+    /** Serializes the state after the last committed entry into a snapshot. */
+    final void takeSnapshot(final LogSnapshot target) {
+        target.index = commitIndex;
+        target.ballot = entries.ballot(commitIndex);
+        target.length = sessions.save(target.state);
     }
 
     /** Moves the log to a snapshot's index. Later entries stay unless they conflict with the snapshot. */

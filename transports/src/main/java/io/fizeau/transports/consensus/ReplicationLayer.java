@@ -102,8 +102,8 @@ public abstract class ReplicationLayer implements Layer {
         if (!isBuiltInConsensus()
                 && (settings.get(STORAGE) != LogStorageMode.MEMORY
                         || settings.get(ELECTION_QUORUM) + settings.get(COMMIT_QUORUM) > 0)) {
-            throw TransportException.badRequest(
-                    "layer " + name() + " does not support storage=file, election or commit: use raft or multi-paxos");
+            throw TransportException.badRequest("layer " + name()
+                    + " does not support storage=file, electionQuorum or commitQuorum: use raft or multi-paxos");
         }
         for (final Guarantee needed : List.of(Guarantee.KEEPS_BOUNDARIES, Guarantee.DUPLEX)) {
             if (!underlying.has(needed)) {
@@ -113,11 +113,11 @@ public abstract class ReplicationLayer implements Layer {
         }
         if (isProcessPerNode(settings) && !isBuiltInConsensus()) {
             throw TransportException.badRequest(
-                    "layer " + name() + " does not support members=process: use raft or multi-paxos");
+                    "layer " + name() + " does not support nodes=process: use raft or multi-paxos");
         }
         if (isProcessPerNode(settings) && !underlying.has(Guarantee.CROSSES_PROCESSES)) {
             throw TransportException.badRequest(
-                    "members=process needs a transport that guarantees " + Guarantee.CROSSES_PROCESSES.label());
+                    "nodes=process needs a transport that guarantees " + Guarantee.CROSSES_PROCESSES.label());
         }
         return adaptGuarantees(underlying)
                 .withMaxMessageBytes(clusterSettings(settings, underlying).maxCommandBytes());
@@ -151,7 +151,7 @@ public abstract class ReplicationLayer implements Layer {
         final Matcher matcher = NODES_PATTERN.matcher(text.equals(PROCESS) ? NODES.defaultValue() : text);
         if (!matcher.matches()) {
             throw TransportException.badRequest(
-                    "option members=" + text + " is invalid: use 1 to 9, process, or both, as in 5:process");
+                    "option nodes=" + text + " is invalid: use 1 to 9, process, or both, as in 5:process");
         }
         return Integer.parseInt(matcher.group(1));
     }
@@ -216,7 +216,7 @@ public abstract class ReplicationLayer implements Layer {
         public MicroRaftLayer() {
             super(
                     "microraft",
-                    "replicated server using the MicroRaftReplica library, for comparison with raft",
+                    "replicated server using the MicroRaft library, for comparison with raft",
                     MicroRaftReplica::new);
         }
 

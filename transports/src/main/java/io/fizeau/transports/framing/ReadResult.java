@@ -1,6 +1,6 @@
 package io.fizeau.transports.framing;
 
-/** The reason why a delivery loop stopped. */
+/** The reason why a {@link MessageReader} stopped delivering. */
 public enum ReadResult {
     /** The next message is incomplete. */
     INCOMPLETE,

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * confined to one thread.
  */
 final class InprocNode extends PollingNode {
+    /** The address scheme. */
+    static final String SCHEME = "inproc:";
+
     private final ArrayDeque<PendingConnect> pendingConnects = new ArrayDeque<>(); // confined to the polling thread
 
     /** A client connection whose result has not been reported yet. */
@@ -76,10 +79,10 @@ final class InprocNode extends PollingNode {
     }
 
     private static Channel requireInproc(final Address address) {
-        if (address instanceof Channel channel && channel.uri().startsWith(InprocTransport.SCHEME)) {
+        if (address instanceof Channel channel && channel.uri().startsWith(SCHEME)) {
             return channel;
         }
-        throw TransportException.badRequest("address " + address.text() + " is not an inproc address: use "
+        throw TransportException.badRequest("address " + address.text() + " is not valid for inproc: use "
                 + "inproc:name#stream, for example inproc:orders#1");
     }
 

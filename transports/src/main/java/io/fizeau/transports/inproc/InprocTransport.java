@@ -22,9 +22,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * connection opens as soon as a listener exists, before the server accepts it.
  */
 public final class InprocTransport extends BaseTransport {
-    /** The address scheme. */
-    static final String SCHEME = "inproc:";
-
     /** The max message length. */
     static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(64 << 10, 64, 16 << 20);
 
@@ -48,7 +45,7 @@ public final class InprocTransport extends BaseTransport {
 
     @Override
     public Address loopbackAddress(final Settings settings) {
-        return new Channel(SCHEME + "any-" + ADDRESS_COUNTER.incrementAndGet(), 0);
+        return new Channel(InprocNode.SCHEME + "any-" + ADDRESS_COUNTER.incrementAndGet(), 0);
     }
 
     @Override

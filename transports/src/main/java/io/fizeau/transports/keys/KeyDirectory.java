@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A directory of keys, created on first use. Both sides of a connection either have a copy of it, or each has its own
- * and lists the other's certificate in {@value #PEERS_FILE}.
+ * and lists the other's certificate in {@value KeyFiles#PEERS_FILE}.
  *
  * <p>As with ssh, the directory and its files must be accessible to their owner only; otherwise nothing is read. No
  * secret appears in a message, in {@link #toString()} or in a name.
@@ -41,17 +41,6 @@ public final class KeyDirectory {
 
     /** The environment variable that overrides the default directory. Forks and servers inherit it. */
     public static final String ENVIRONMENT_VARIABLE = "FIZEAU_KEYS";
-
-    /** The length of a pre-shared key. */
-    public static final int PRE_SHARED_KEY_BYTES = 32;
-
-    static final String ALIAS = "fizeau";
-    static final String STORE_TYPE = "PKCS12";
-    static final String IDENTITY_FILE = "identity.p12";
-    static final String PASSWORD_FILE = "password";
-    static final String CERTIFICATE_FILE = "certificate.pem";
-    static final String PEERS_FILE = "peers.pem";
-    static final String PRE_SHARED_KEY_FILE = "pre-shared.key";
 
     private static final String OWN_CERTIFICATE_ALIAS = "own";
     private static final String RECREATE_ADVICE = "delete the directory, and the next use creates new keys";
@@ -145,10 +134,11 @@ public final class KeyDirectory {
                     .getNotAfter()
                     .toInstant();
             if (notAfter.isBefore(Instant.now())) {
-                throw unusable(IDENTITY_FILE, "it expired on " + LocalDate.ofInstant(notAfter, ZoneOffset.UTC), null);
+                throw unusable(
+                        KeyFiles.IDENTITY_FILE, "it expired on " + LocalDate.ofInstant(notAfter, ZoneOffset.UTC), null);
             }
         } catch (final GeneralSecurityException e) {
-            throw unusable(IDENTITY_FILE, "its certificate cannot be read", e);
+            throw unusable(KeyFiles.IDENTITY_FILE, "its certificate cannot be read", e);
         }
     }
 
@@ -162,14 +152,15 @@ public final class KeyDirectory {
             throw TransportException.badRequest(directory + " is not a key directory");
         }
         OwnerOnlyFiles.requireOwnerOnly(directory);
-        for (final String name : new String[] {IDENTITY_FILE, PASSWORD_FILE, PRE_SHARED_KEY_FILE}) {
+        for (final String name :
+                new String[] {KeyFiles.IDENTITY_FILE, KeyFiles.PASSWORD_FILE, KeyFiles.PRE_SHARED_KEY_FILE}) {
             if (!Files.isRegularFile(directory.resolve(name))) {
                 throw TransportException.badRequest("the keys in " + directory + " are not complete, " + name
                         + " is missing: if it holds nothing else, " + RECREATE_ADVICE);
             }
             OwnerOnlyFiles.requireOwnerOnly(directory.resolve(name));
         }
-        final Path peers = directory.resolve(PEERS_FILE);
+        final Path peers = directory.resolve(KeyFiles.PEERS_FILE);
         if (Files.exists(peers, LinkOption.NOFOLLOW_LINKS)) {
             OwnerOnlyFiles.requireOwnerOnly(peers);
         }
@@ -185,14 +176,16 @@ public final class KeyDirectory {
      * Returns a copy of the pre-shared key from which the AEAD layers derive their keys. The caller should zero it
      * after use.
      *
-     * @return {@value #PRE_SHARED_KEY_BYTES} bytes.
+     * @return {@value KeyFiles#PRE_SHARED_KEY_BYTES} bytes.
      * @throws TransportException if the file is unreadable or has the wrong length.
      */
     public byte[] preSharedKey() {
-        final byte[] key = read(PRE_SHARED_KEY_FILE);
-        if (key.length != PRE_SHARED_KEY_BYTES) {
+        final byte[] key = read(KeyFiles.PRE_SHARED_KEY_FILE);
+        if (key.length != KeyFiles.PRE_SHARED_KEY_BYTES) {
             throw unusable(
-                    PRE_SHARED_KEY_FILE, "it has " + key.length + " bytes and must have " + PRE_SHARED_KEY_BYTES, null);
+                    KeyFiles.PRE_SHARED_KEY_FILE,
+                    "it has " + key.length + " bytes and must have " + KeyFiles.PRE_SHARED_KEY_BYTES,
+                    null);
         }
         return key;
     }
@@ -209,25 +202,25 @@ public final class KeyDirectory {
             factory.init(identity(password), password);
             return factory.getKeyManagers();
         } catch (final GeneralSecurityException e) {
-            throw unusable(IDENTITY_FILE, "its private key cannot be loaded", e);
+            throw unusable(KeyFiles.IDENTITY_FILE, "its private key cannot be loaded", e);
         } finally {
             Arrays.fill(password, '\0');
         }
     }
 
     /**
-     * Returns a trust store with the directory's own certificate and those in {@value #PEERS_FILE}, if that file exists.
+     * Returns a trust store with the directory's own certificate and those in {@value KeyFiles#PEERS_FILE}, if that file exists.
      *
      * @throws TransportException if the files are unreadable or contain no certificates.
      */
     public KeyStore trustStore() {
         final char[] password = password();
         try {
-            final KeyStore trustStore = KeyStore.getInstance(STORE_TYPE);
+            final KeyStore trustStore = KeyStore.getInstance(KeyFiles.STORE_TYPE);
             trustStore.load(null, null);
-            final Certificate ownCertificate = identity(password).getCertificate(ALIAS);
+            final Certificate ownCertificate = identity(password).getCertificate(KeyFiles.ALIAS);
             if (ownCertificate == null) {
-                throw unusable(IDENTITY_FILE, "it holds no certificate named " + ALIAS, null);
+                throw unusable(KeyFiles.IDENTITY_FILE, "it holds no certificate named " + KeyFiles.ALIAS, null);
             }
             trustStore.setCertificateEntry(OWN_CERTIFICATE_ALIAS, ownCertificate);
             int count = 0;
@@ -237,37 +230,39 @@ public final class KeyDirectory {
             }
             return trustStore;
         } catch (final GeneralSecurityException | IOException e) {
-            throw unusable(IDENTITY_FILE, "its certificate cannot be loaded", e);
+            throw unusable(KeyFiles.IDENTITY_FILE, "its certificate cannot be loaded", e);
         } finally {
             Arrays.fill(password, '\0');
         }
     }
 
     private Collection<? extends Certificate> peers() {
-        if (!Files.exists(path.resolve(PEERS_FILE))) {
+        if (!Files.exists(path.resolve(KeyFiles.PEERS_FILE))) {
             return List.of();
         }
-        OwnerOnlyFiles.requireOwnerOnly(path.resolve(PEERS_FILE));
-        try (InputStream in = Files.newInputStream(path.resolve(PEERS_FILE))) {
+        OwnerOnlyFiles.requireOwnerOnly(path.resolve(KeyFiles.PEERS_FILE));
+        try (InputStream in = Files.newInputStream(path.resolve(KeyFiles.PEERS_FILE))) {
             return CertificateFactory.getInstance("X.509").generateCertificates(in);
         } catch (final GeneralSecurityException | IOException e) {
-            throw unusable(PEERS_FILE, "it must contain PEM certificates like " + CERTIFICATE_FILE, e);
+            throw unusable(
+                    KeyFiles.PEERS_FILE, "it must contain PEM certificates like " + KeyFiles.CERTIFICATE_FILE, e);
         }
     }
 
     private KeyStore identity(final char[] password) {
-        OwnerOnlyFiles.requireOwnerOnly(path.resolve(IDENTITY_FILE));
-        try (InputStream in = Files.newInputStream(path.resolve(IDENTITY_FILE))) {
-            final KeyStore identity = KeyStore.getInstance(STORE_TYPE);
+        OwnerOnlyFiles.requireOwnerOnly(path.resolve(KeyFiles.IDENTITY_FILE));
+        try (InputStream in = Files.newInputStream(path.resolve(KeyFiles.IDENTITY_FILE))) {
+            final KeyStore identity = KeyStore.getInstance(KeyFiles.STORE_TYPE);
             identity.load(in, password);
             return identity;
         } catch (final GeneralSecurityException | IOException e) {
-            throw unusable(IDENTITY_FILE, "it is corrupt, or " + PASSWORD_FILE + " does not match it", e);
+            throw unusable(
+                    KeyFiles.IDENTITY_FILE, "it is corrupt, or " + KeyFiles.PASSWORD_FILE + " does not match it", e);
         }
     }
 
     private char[] password() {
-        final byte[] bytes = read(PASSWORD_FILE);
+        final byte[] bytes = read(KeyFiles.PASSWORD_FILE);
         try {
             return new String(bytes, StandardCharsets.US_ASCII).strip().toCharArray();
         } finally {

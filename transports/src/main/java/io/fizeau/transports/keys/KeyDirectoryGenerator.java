@@ -86,14 +86,14 @@ public final class KeyDirectoryGenerator {
         final byte[] secret = new byte[PASSWORD_BYTES];
         random.nextBytes(secret);
         final String password = Base64.getUrlEncoder().encodeToString(secret);
-        final Path passwordFile = directory.resolve(KeyDirectory.PASSWORD_FILE);
+        final Path passwordFile = directory.resolve(KeyFiles.PASSWORD_FILE);
         OwnerOnlyFiles.write(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
-        final Path identity = directory.resolve(KeyDirectory.IDENTITY_FILE);
+        final Path identity = directory.resolve(KeyFiles.IDENTITY_FILE);
         // Pass the password in a file, because any user can read process arguments.
         final List<String> command = new ArrayList<>(List.of(keytool(), "-genkeypair"));
         final String sign = validity.startsInDays() < 0 ? "" : "+";
         command.addAll(List.of(("-keyalg EC -groupname secp256r1 -sigalg SHA256withECDSA -dname CN=fizeau -alias "
-                        + KeyDirectory.ALIAS + " -storetype " + KeyDirectory.STORE_TYPE + " -startdate " + sign
+                        + KeyFiles.ALIAS + " -storetype " + KeyFiles.STORE_TYPE + " -startdate " + sign
                         + validity.startsInDays() + "d -validity " + validity.validDays())
                 .split(" ", -1)));
         command.addAll(List.of("-ext", LOOPBACK_NAMES, "-keystore", identity.toString()));
@@ -101,21 +101,21 @@ public final class KeyDirectoryGenerator {
         SystemCommand.runChecked(command);
         OwnerOnlyFiles.restrictToOwner(identity);
         OwnerOnlyFiles.write(
-                directory.resolve(KeyDirectory.CERTIFICATE_FILE), certificatePem(identity, password.toCharArray()));
-        final byte[] preSharedKey = new byte[KeyDirectory.PRE_SHARED_KEY_BYTES];
+                directory.resolve(KeyFiles.CERTIFICATE_FILE), certificatePem(identity, password.toCharArray()));
+        final byte[] preSharedKey = new byte[KeyFiles.PRE_SHARED_KEY_BYTES];
         random.nextBytes(preSharedKey);
-        OwnerOnlyFiles.write(directory.resolve(KeyDirectory.PRE_SHARED_KEY_FILE), preSharedKey);
+        OwnerOnlyFiles.write(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE), preSharedKey);
         // Prevents committing keys that are created in a working tree.
         OwnerOnlyFiles.write(directory.resolve(".gitignore"), "*\n".getBytes(StandardCharsets.US_ASCII));
     }
 
     private static byte[] certificatePem(final Path identity, final char[] password)
             throws IOException, GeneralSecurityException {
-        final KeyStore store = KeyStore.getInstance(KeyDirectory.STORE_TYPE);
+        final KeyStore store = KeyStore.getInstance(KeyFiles.STORE_TYPE);
         try (InputStream in = Files.newInputStream(identity)) {
             store.load(in, password);
         }
-        final Certificate certificate = store.getCertificate(KeyDirectory.ALIAS);
+        final Certificate certificate = store.getCertificate(KeyFiles.ALIAS);
         final String text = "-----BEGIN CERTIFICATE-----\n" + PEM.encodeToString(certificate.getEncoded())
                 + "\n-----END CERTIFICATE-----\n";
         return text.getBytes(StandardCharsets.US_ASCII);

@@ -62,6 +62,7 @@ abstract class AeadHandshake implements LayerHandshake {
      *
      * @return the result, or null if the keys are not established yet.
      */
+    @Nullable
     DecryptResult decrypt(
             final long header,
             final DirectBuffer encoded,

@@ -45,6 +45,7 @@ final class AeadServerHandshake extends AeadHandshake {
     }
 
     @Override
+    @Nullable
     DecryptResult decrypt(
             final long header,
             final DirectBuffer encoded,

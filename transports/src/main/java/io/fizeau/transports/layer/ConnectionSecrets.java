@@ -1,6 +1,6 @@
 package io.fizeau.transports.layer;
 
-/** The secrets of one connection, one per purpose. */
+/** The secrets of one AEAD connection, one per purpose. */
 final class ConnectionSecrets {
     final byte[] replyKey;
     final byte[] finishKey;
@@ -8,9 +8,9 @@ final class ConnectionSecrets {
     final byte[] serverToClient;
 
     ConnectionSecrets(final byte[] master) {
-        replyKey = NodeSecrets.derive(master, "reply");
-        finishKey = NodeSecrets.derive(master, "finish");
-        clientToServer = NodeSecrets.derive(master, "to the accepting end");
-        serverToClient = NodeSecrets.derive(master, "to the connecting end");
+        replyKey = Hkdf.derive(master, "reply");
+        finishKey = Hkdf.derive(master, "finish");
+        clientToServer = Hkdf.derive(master, "to the accepting end");
+        serverToClient = Hkdf.derive(master, "to the connecting end");
     }
 }

@@ -58,4 +58,9 @@ final class Hkdf {
             throw new IllegalStateException("the JDK does not provide " + HMAC, e);
         }
     }
+
+    /** Derives a full-length key for a purpose, with an empty context. */
+    static byte[] derive(final byte[] key, final String purpose) {
+        return expand(key, purpose, new byte[0], BYTES);
+    }
 }

@@ -18,7 +18,7 @@ final class NodeSecrets {
      */
     NodeSecrets(final byte[] preSharedKey) {
         this.rootKey = Hkdf.extract(SALT, preSharedKey);
-        this.helloKey = derive(rootKey, "hello");
+        this.helloKey = Hkdf.derive(rootKey, "hello");
     }
 
     byte[] randomBytes(final int length) {
@@ -29,9 +29,5 @@ final class NodeSecrets {
 
     ConnectionSecrets deriveConnectionSecrets(final byte[] transcript) {
         return new ConnectionSecrets(Hkdf.extract(transcript, rootKey));
-    }
-
-    static byte[] derive(final byte[] key, final String purpose) {
-        return Hkdf.expand(key, purpose, new byte[0], Hkdf.BYTES);
     }
 }

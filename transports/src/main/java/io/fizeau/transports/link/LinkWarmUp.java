@@ -18,8 +18,12 @@ public final class LinkWarmUp {
     private static final int DATAGRAM_BYTES = 64;
     private static final int ROUND_TRIPS = 6_000;
     private static final int MAX_IN_FLIGHT = 8;
+    private static final int NO_RESPONSE = -1;
     private static final long MAX_DURATION_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long FIRST_RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    /** The time after the last send at which a probe is sent, because all datagrams in flight may be lost. */
+    private static final long PROBE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
     /** The timeout for the datagrams still in flight at the end. */
     private static final long DRAIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -56,31 +60,44 @@ public final class LinkWarmUp {
         link.apply(Impairment.NONE);
     }
 
-    private static int runRoundTrips(final DatagramChannel server, final DatagramChannel client) throws IOException {
+    /**
+     * Runs the round trips, waits until the link is empty, and returns the number of responses. The link preserves
+     * order, so a response proves that no earlier datagram is still in flight.
+     */
+    static int runRoundTrips(final DatagramChannel server, final DatagramChannel client) throws IOException {
         final ByteBuffer message = ByteBuffer.allocateDirect(DATAGRAM_BYTES);
         final long startNs = System.nanoTime();
+        long lastSendNs = startNs;
+        long drainStartNs = startNs;
+        boolean isDraining = false;
         int sent = 0;
+        int completed = 0; // returned or lost
         int received = 0;
-        long elapsedNs = 0;
-        while (received < ROUND_TRIPS && elapsedNs < (received == 0 ? FIRST_RESPONSE_TIMEOUT_NS : MAX_DURATION_NS)) {
-            // Keep a few datagrams in flight.
-            if (sent - received < MAX_IN_FLIGHT) {
-                message.clear();
-                client.write(message);
-                sent++;
+        while (true) {
+            final long nowNs = System.nanoTime();
+            if (!isDraining) {
+                isDraining = received >= ROUND_TRIPS
+                        || nowNs - startNs >= (received == 0 ? FIRST_RESPONSE_TIMEOUT_NS : MAX_DURATION_NS);
+                drainStartNs = nowNs;
             }
-            received += echoOnce(server, client, message);
-            elapsedNs = System.nanoTime() - startNs;
+            // Drain, because datagrams in flight would count towards the next schedule.
+            if (isDraining && (received == 0 || completed == sent || nowNs - drainStartNs >= DRAIN_TIMEOUT_NS)) {
+                return received;
+            }
+            if ((!isDraining && sent - completed < MAX_IN_FLIGHT) || nowNs - lastSendNs >= PROBE_TIMEOUT_NS) {
+                client.write(message.clear().putInt(0, sent));
+                sent++;
+                lastSendNs = nowNs;
+            }
+            final int sequence = echoOnce(server, client, message);
+            if (sequence != NO_RESPONSE) {
+                completed = Math.max(completed, sequence + 1);
+                received++;
+            }
         }
-        // Drain, because datagrams in flight would count towards the next schedule.
-        final long drainStartNs = System.nanoTime();
-        while (received < sent && System.nanoTime() - drainStartNs < DRAIN_TIMEOUT_NS) {
-            received += echoOnce(server, client, message);
-        }
-        return received;
     }
 
-    /** Echoes at most one datagram and returns the number of responses received, 0 or 1. */
+    /** Echoes at most one datagram and returns the sequence number of a response, or {@link #NO_RESPONSE}. */
     private static int echoOnce(final DatagramChannel server, final DatagramChannel client, final ByteBuffer message)
             throws IOException {
         message.clear();
@@ -90,6 +107,6 @@ public final class LinkWarmUp {
             server.send(message, from);
         }
         message.clear();
-        return client.read(message) > 0 ? 1 : 0;
+        return client.read(message) > 0 ? message.getInt(0) : NO_RESPONSE;
     }
 }

@@ -32,7 +32,13 @@ public abstract class PolledConnection extends BaseConnection {
             final PollingNode node,
             final ConnectionHandler handler,
             final boolean isAccepted) {
-        super(remoteAddress, node.threadingMode, node.maxMessageBytes, handler, node.context.errors(), isAccepted);
+        super(
+                remoteAddress,
+                node.threadingMode,
+                node.maxMessageBytes(),
+                handler,
+                node.context().errors(),
+                isAccepted);
         this.usesInternalThread = node.threadingMode == ThreadingMode.INTERNAL;
         this.handler = handler;
     }

@@ -12,9 +12,9 @@ import org.agrona.collections.ArrayUtil;
  * thread-safe; everything else must be called by the polling thread.
  */
 public abstract class PollingNode implements Node {
-    final int maxMessageBytes;
+    private final int maxMessageBytes;
     final ThreadingMode threadingMode;
-    final NodeContext context;
+    private final NodeContext context;
 
     private final Object lock = new Object();
     private volatile PolledConnection[] connections = {}; // writes guarded by lock

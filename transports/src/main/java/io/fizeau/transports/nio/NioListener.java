@@ -18,11 +18,9 @@ final class NioListener extends BaseListener implements Selectable {
     private final BoundSocket boundSocket;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    @Nullable
-    SelectionKey key; // written once, before the listener is published
+    private @Nullable SelectionKey key; // written once, before the listener is published
 
     private boolean isQueued; // polling thread only
-    long pausedUntilNs; // polling thread only
 
     NioListener(final NioNode node, final BoundSocket boundSocket, final ConnectionHandler handler) {
         super(boundSocket.address(), node.stack.threadingMode(), handler);
@@ -52,7 +50,7 @@ final class NioListener extends BaseListener implements Selectable {
             return count;
         } catch (final IOException e) {
             // Usually out of file descriptors. Back off, or every select would report the pending connection again.
-            node.acceptBackoff.pause(this, System.nanoTime());
+            node.acceptBackoff.pause(key, System.nanoTime());
             SocketErrors.report(node.context, "accept at " + address().text(), e);
         }
         return count;

@@ -95,8 +95,11 @@ final class NioSender extends StreamSender {
 
     @Override
     protected SendStatus doSend(final DirectBuffer buffer, final int offset, final int length) {
-        if (!lifecycle.isOpen() || isShuttingDown) {
+        if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
+        }
+        if (isShuttingDown) {
+            return SendStatus.CLOSED;
         }
         if (length > maxMessageBytes) {
             return SendStatus.TOO_LONG;

@@ -18,7 +18,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The rendezvous directory at a listener's address, accessible only to its owner. It contains the listener's file,
  * which refers to the doorbell page, and the files of pending connect requests. It is published and removed atomically
- * by renaming.
+ * by renaming. It is removed when its listener closes or its process exits.
  *
  * <p>{@link #pendingRequests()} must be called by one thread at a time; {@link #close()} is thread-safe.
  */
@@ -42,6 +44,11 @@ final class ListenerDirectory {
     private static final Pattern REQUEST_NAME_PATTERN =
             Pattern.compile("(\\d{1,18})-\\d{1,9}\\.(?:(connection)|pending)");
     private static final AtomicInteger REQUEST_COUNTER = new AtomicInteger();
+    private static final Set<ListenerDirectory> OPEN_DIRECTORIES = ConcurrentHashMap.newKeySet();
+
+    static {
+        addShutdownHook();
+    }
 
     private final LocalPath address;
     private final Path path;
@@ -85,13 +92,29 @@ final class ListenerDirectory {
                 removeStale(address, path, self);
             }
             publish(stagingPath, path, address);
-            ShmFileSystem.register(directory);
+            OPEN_DIRECTORIES.add(directory);
             return directory;
         } catch (final IOException | RuntimeException e) {
             CloseHelper.quietClose(memory);
             delete(stagingPath);
             throw e instanceof IOException failure ? cannotListen(address, failure) : (RuntimeException) e;
         }
+    }
+
+    private static void addShutdownHook() {
+        try {
+            Runtime.getRuntime()
+                    .addShutdownHook(
+                            new Thread(() -> OPEN_DIRECTORIES.forEach(ListenerDirectory::close), "fizeau-shm-exit"));
+        } catch (final IllegalStateException e) {
+            // The JVM is already shutting down. Listeners must close themselves, or the next process cleans up.
+            return;
+        }
+    }
+
+    /** Excludes a directory from the removal at process exit. */
+    static void deregister(final ListenerDirectory directory) {
+        OPEN_DIRECTORIES.remove(directory);
     }
 
     private static void publish(final Path stagingPath, final Path path, final LocalPath address) throws IOException {
@@ -132,8 +155,54 @@ final class ListenerDirectory {
         if (ProcessMonitor.isAlive(found.owner(), self)) {
             throw addressInUse(address);
         }
-        if (!StaleDirectories.remove(path, self)) {
+        if (!removeIfDead(path, self)) {
             throw addressInUse(address);
+        }
+    }
+
+    /**
+     * Removes the directory of a dead listener. A new listener may take over the path at any time, so the directory is
+     * first renamed and then checked under its private name.
+     *
+     * @return true if the path is free, false if it is now occupied by something else.
+     * @throws IOException if the rename fails.
+     */
+    static boolean removeIfDead(final Path path, final ProcessIdentity self) throws IOException {
+        final Path tombstonePath = uniqueSibling(path, "gone");
+        try {
+            Files.move(path, tombstonePath, StandardCopyOption.ATOMIC_MOVE);
+        } catch (final NoSuchFileException e) {
+            return true; // removed concurrently
+        }
+        if (!isDead(tombstonePath, self)) {
+            restore(tombstonePath, path);
+            return false;
+        }
+        delete(tombstonePath);
+        if (Files.exists(tombstonePath)) {
+            restore(tombstonePath, path); // it contains the user's files
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean isDead(final Path directory, final ProcessIdentity self) {
+        try {
+            return !ProcessMonitor.isAlive(read(directory).owner(), self);
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Renames a directory back, unless the path has been taken meanwhile. A listener's directory is never empty, so
+     * the rename cannot replace one. On failure the directory is left in place, because it is not ours to delete.
+     */
+    private static void restore(final Path tombstonePath, final Path path) {
+        try {
+            Files.move(tombstonePath, path, StandardCopyOption.ATOMIC_MOVE);
+        } catch (final IOException e) {
+            return; // the path was taken concurrently
         }
     }
 
@@ -236,7 +305,7 @@ final class ListenerDirectory {
             }
             isClosed = true;
         }
-        ShmFileSystem.deregister(this);
+        deregister(this);
         // Rename first, so that no new requests arrive.
         final Path tombstonePath = uniqueSibling(path, "gone");
         try {
@@ -249,7 +318,7 @@ final class ListenerDirectory {
             // Already removed by another process of this user. Pending clients will time out.
             delete(tombstonePath);
         }
-        StaleDirectories.restore(tombstonePath, path); // no effect unless it still contains files
+        restore(tombstonePath, path); // no effect unless it still contains files
         memory.close();
         tryUnmap();
     }

@@ -70,8 +70,8 @@ record RendezvousFile(RendezvousFileKind kind, int maxMessageBytes, ProcessIdent
                     + " is required: run the same build on client and server");
         }
         final int maxMessageBytes = in.getInt(MAX_MESSAGE_OFFSET);
-        if (maxMessageBytes < ShmTransport.MIN_MESSAGE_LIMIT_BYTES
-                || maxMessageBytes > ShmTransport.MAX_MESSAGE_LIMIT_BYTES) {
+        if (maxMessageBytes < ShmLayout.MIN_MESSAGE_LIMIT_BYTES
+                || maxMessageBytes > ShmLayout.MAX_MESSAGE_LIMIT_BYTES) {
             throw new IOException("its maxMessage is " + maxMessageBytes);
         }
         return new RendezvousFile(

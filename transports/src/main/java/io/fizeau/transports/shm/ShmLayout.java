@@ -9,6 +9,12 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * Stateless.
  */
 final class ShmLayout {
+    /** The lower bound of {@code maxMessage}. */
+    static final int MIN_MESSAGE_LIMIT_BYTES = 64;
+
+    /** The upper bound of {@code maxMessage}. */
+    static final int MAX_MESSAGE_LIMIT_BYTES = 16 << 20;
+
     /** The size of a listener's memory and of a connection's header. */
     static final int PAGE_BYTES = 4096;
 

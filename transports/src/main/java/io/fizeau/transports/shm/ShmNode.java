@@ -266,6 +266,6 @@ final class ShmNode extends PollingNode {
             return path;
         }
         throw TransportException.badRequest("address " + address.text()
-                + " is not a valid shm address: give an absolute path, for example /dev/shm/orders");
+                + " is not valid for shm: give an absolute path, for example /dev/shm/orders");
     }
 }

@@ -53,7 +53,7 @@ final class ShmRings {
 
     /** Returns process-local rings for a failed connect, with the server's state already closed. */
     static ShmRings unreachable() {
-        final int minMessageBytes = ShmTransport.MIN_MESSAGE_LIMIT_BYTES;
+        final int minMessageBytes = ShmLayout.MIN_MESSAGE_LIMIT_BYTES;
         final ByteBuffer memory = ByteBuffer.allocateDirect((int) ShmLayout.connectionBytes(minMessageBytes));
         memory.order(ByteOrder.nativeOrder()).putInt(ShmLayout.SERVER_STATE_OFFSET, CLOSED);
         return new ShmRings(memory, minMessageBytes, false);

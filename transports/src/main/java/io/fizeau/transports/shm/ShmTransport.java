@@ -26,15 +26,9 @@ import java.util.concurrent.TimeUnit;
  * through /proc; a stopped peer is not considered dead.
  */
 public final class ShmTransport extends BaseTransport {
-    /** The lower bound of {@code maxMessage}. */
-    static final int MIN_MESSAGE_LIMIT_BYTES = 64;
-
-    /** The upper bound of {@code maxMessage}. */
-    static final int MAX_MESSAGE_LIMIT_BYTES = 16 << 20;
-
     /** The max message length. */
     static final Option<Integer> MAX_MESSAGE =
-            StandardOptions.maxMessage(64 << 10, MIN_MESSAGE_LIMIT_BYTES, MAX_MESSAGE_LIMIT_BYTES);
+            StandardOptions.maxMessage(64 << 10, ShmLayout.MIN_MESSAGE_LIMIT_BYTES, ShmLayout.MAX_MESSAGE_LIMIT_BYTES);
 
     /** Covers up to 16 polls between clock reads at 100 ms each, plus the liveness check interval. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);

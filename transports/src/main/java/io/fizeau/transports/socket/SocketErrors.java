@@ -23,8 +23,8 @@ public final class SocketErrors {
         if (address instanceof HostPort hostPort) {
             return hostPort;
         }
-        throw TransportException.badRequest("address " + address.text() + " is not of the form that " + transport
-                + " uses: give host:port, for example 127.0.0.1:4000");
+        throw TransportException.badRequest("address " + address.text() + " is not valid for " + transport
+                + ": give host:port, for example 127.0.0.1:4000");
     }
 
     /** Returns the exception for a failed bind. */

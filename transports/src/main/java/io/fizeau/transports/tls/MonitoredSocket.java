@@ -14,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * because SSLSocket does not distinguish close_notify from truncation.
  */
 final class MonitoredSocket extends Socket {
+    /** The max number of buffered bytes before full-size record buffers are reserved. */
+    private static final int MAX_SMALL_READ_BYTES = 4 << 10;
+
     volatile boolean hasReceived; // written by the reading thread
     volatile boolean isEndOfStream; // written by the reading thread
     long bufferedBytes; // reading thread only: received since the last plaintext
@@ -57,7 +60,7 @@ final class MonitoredSocket extends Socket {
         @Override
         public int read(final byte[] bytes, final int offset, final int length) throws IOException {
             // The length is the rest of a record, whose buffer exists even if the peer never sends it.
-            if (bufferedBytes + length > TlsStream.MAX_SMALL_READ_BYTES) {
+            if (bufferedBytes + length > MAX_SMALL_READ_BYTES) {
                 reserveRecordBuffers();
             }
             final int count = super.read(bytes, offset, length);

@@ -32,7 +32,6 @@ final class TlsStream implements BlockingStream {
     /** The part of {@link #STATE_BYTES} that the JDK's SSLSocket needs until a large record grows its buffers. */
     private static final int INITIAL_STATE_BYTES = 9 << 10;
 
-    static final int MAX_SMALL_READ_BYTES = 4 << 10;
     private static final int MAX_SMALL_WRITE_BYTES = 2 << 10;
 
     /** The max time for sending close_notify. */

@@ -93,6 +93,6 @@ record UnixFamily(int sendBufferBytes, int backlog) implements SocketFamily {
             return path.path();
         }
         throw TransportException.badRequest("address " + address.text()
-                + " is not of the form that uds uses: give an absolute path, for example /tmp/fizeau.sock");
+                + " is not valid for uds: give an absolute path, for example /tmp/fizeau.sock");
     }
 }

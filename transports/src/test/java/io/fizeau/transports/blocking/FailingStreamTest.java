@@ -85,7 +85,7 @@ class FailingStreamTest {
         assertThat(errors)
                 .singleElement()
                 .satisfies(error -> assertThat(error)
-                        .hasMessageStartingWith("test has no memory for what "
+                        .hasMessageStartingWith("test ran out of memory for input from "
                                 + HostPort.loopback().text())
                         .hasMessageContaining("Java heap space")
                         .hasMessageNotContaining("\n"));

@@ -54,7 +54,7 @@ class HttpTlsIT {
                 RejectedClient client =
                         new RejectedClient(transport + "keys=" + TestKeys.foreign(), server.address())) {
             assertThat(client.awaitClose()).isEqualTo(CloseReason.PROTOCOL_ERROR);
-            assertOneLine(client.errorMessages(), "is not one that this end trusts");
+            assertOneLine(client.errorMessages(), "is not trusted");
             assertRejected(server, "");
         }
     }
@@ -79,7 +79,7 @@ class HttpTlsIT {
                 EchoClient validClient = new EchoClient(mutual, server.address()).awaitOpen();
                 RejectedClient client = new RejectedClient(transport + "keys=" + KEYS, server.address())) {
             assertThat(client.awaitClose()).isNotIn(CloseReason.LOCAL, CloseReason.FAILED);
-            assertRejected(server, "it showed no certificate");
+            assertRejected(server, "it presented no certificate");
             validClient.roundTrip(32);
             assertThat(server.closeReasons())
                     .as("the handler never saw the connection")

@@ -40,7 +40,7 @@ class KeyDirectoryIT {
                     .hasSize(5)
                     .allSatisfy(file -> assertThat(permissions(file)).isEqualTo("rw-------"));
         }
-        assertThat(keys.preSharedKey()).hasSize(KeyDirectory.PRE_SHARED_KEY_BYTES);
+        assertThat(keys.preSharedKey()).hasSize(KeyFiles.PRE_SHARED_KEY_BYTES);
         assertThat(keys.keyManagers()).isNotEmpty();
     }
 
@@ -78,9 +78,9 @@ class KeyDirectoryIT {
     @Test
     void shouldNotOverwriteExistingKeys() throws IOException {
         final Path directory = copyOf(TestKeys.directory());
-        final byte[] before = Files.readAllBytes(directory.resolve(KeyDirectory.PRE_SHARED_KEY_FILE));
+        final byte[] before = Files.readAllBytes(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE));
         assertThat(KeyDirectoryGenerator.generateIfAbsent(directory)).isFalse();
-        assertThat(Files.readAllBytes(directory.resolve(KeyDirectory.PRE_SHARED_KEY_FILE)))
+        assertThat(Files.readAllBytes(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE)))
                 .isEqualTo(before);
     }
 
@@ -139,9 +139,9 @@ class KeyDirectoryIT {
     @Test
     void shouldNotLeakPasswordWhenFilesAreCorrupt() throws IOException {
         final Path directory = copyOf(TestKeys.directory());
-        final String password = Files.readString(directory.resolve(KeyDirectory.PASSWORD_FILE));
-        Files.write(directory.resolve(KeyDirectory.IDENTITY_FILE), new byte[] {1, 2, 3});
-        Files.write(directory.resolve(KeyDirectory.PRE_SHARED_KEY_FILE), new byte[31]);
+        final String password = Files.readString(directory.resolve(KeyFiles.PASSWORD_FILE));
+        Files.write(directory.resolve(KeyFiles.IDENTITY_FILE), new byte[] {1, 2, 3});
+        Files.write(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE), new byte[31]);
         final KeyDirectory keys = KeyDirectory.open(directory);
         assertThatThrownBy(keys::keyManagers)
                 .isInstanceOf(TransportException.class)
@@ -155,10 +155,9 @@ class KeyDirectoryIT {
     @Test
     void shouldTrustCertificatesInPeersFile() throws Exception {
         final Path directory = copyOf(TestKeys.directory());
-        Files.copy(
-                TestKeys.foreign().resolve(KeyDirectory.CERTIFICATE_FILE), directory.resolve(KeyDirectory.PEERS_FILE));
+        Files.copy(TestKeys.foreign().resolve(KeyFiles.CERTIFICATE_FILE), directory.resolve(KeyFiles.PEERS_FILE));
         assertThat(KeyDirectory.open(directory).trustStore().size()).isEqualTo(2);
-        Files.writeString(directory.resolve(KeyDirectory.PEERS_FILE), "no certificate");
+        Files.writeString(directory.resolve(KeyFiles.PEERS_FILE), "no certificate");
         assertThatThrownBy(() -> KeyDirectory.open(directory).trustStore())
                 .hasMessageContaining("peers.pem cannot be used");
     }

@@ -52,8 +52,8 @@ public final class TestKeys {
                     }
                 }
                 Files.copy(
-                        directory().resolve(KeyDirectory.CERTIFICATE_FILE),
-                        copy.resolve(KeyDirectory.PEERS_FILE),
+                        directory().resolve(KeyFiles.CERTIFICATE_FILE),
+                        copy.resolve(KeyFiles.PEERS_FILE),
                         StandardCopyOption.COPY_ATTRIBUTES);
                 return copy;
             } catch (final IOException e) {

@@ -36,7 +36,7 @@ final class TckDetectsMissedPeerDeathIT {
 
             assertThat(report.results()).singleElement().satisfies(outcome -> {
                 assertThat(outcome.status()).isEqualTo(TckTestStatus.FAILED);
-                assertThat(outcome.reason()).contains("in vain for onClosed").contains("whose peer was killed");
+                assertThat(outcome.reason()).contains("timed out after", "onClosed on the", "was killed");
             });
             assertThat(run("tcp-nio", Transports.load(loader)).isPassed()).isTrue();
         } finally {

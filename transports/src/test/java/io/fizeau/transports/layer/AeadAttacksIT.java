@@ -126,7 +126,7 @@ final class AeadAttacksIT {
                 .singleElement()
                 .asString()
                 .endsWith(
-                        " a message was dropped, and more may be: authentication failed: tampered message or wrong key");
+                        " dropped a message (further drops are not reported): authentication failed: tampered message or wrong key");
     }
 
     @ParameterizedTest
@@ -179,7 +179,7 @@ final class AeadAttacksIT {
         assertThat(serverHandler.isOpened).isFalse();
         assertThat(listener().droppedCount()).isPositive();
         assertThat(errors).anySatisfy(line -> assertThat(line).contains("use the same key directory on both sides"));
-        assertThat(errors).anySatisfy(line -> assertThat(line).endsWith("was not finished within 400 ms"));
+        assertThat(errors).anySatisfy(line -> assertThat(line).endsWith("did not complete within 400 ms"));
     }
 
     @ParameterizedTest
@@ -209,7 +209,7 @@ final class AeadAttacksIT {
         pollUntil(() -> clientHandler.reason != null);
 
         assertThat(listener().rejectedCount()).isEqualTo(1);
-        assertThat(errors).singleElement().asString().endsWith("was not finished within 1500 ms");
+        assertThat(errors).singleElement().asString().endsWith("did not complete within 1500 ms");
         serverHandler.texts.clear();
         sendUntilReceived(unaffected);
     }
@@ -239,7 +239,7 @@ final class AeadAttacksIT {
                 .singleElement()
                 .asString()
                 .startsWith(cipher + ": connection from ")
-                .contains(" was closed at the other end during the opening exchange");
+                .contains(" was closed by the peer during the handshake");
     }
 
     @Test

@@ -38,7 +38,7 @@ class LinksTest {
         "tun, aeron-ipc, sends no packets",
         "nft, inproc, sends no packets",
         "udp-proxy, inproc, sends no packets",
-        "udp-proxy, aeron-udp, way back",
+        "udp-proxy, aeron-udp, separate port",
         "udp-proxy, tcp-nio+crc32c, byte stream",
         "udp-proxy, tcp-blocking, byte stream"
     })

@@ -1,5 +1,9 @@
 package io.fizeau.transports.mutation;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A source file with one mutation, for mutation testing.
  *
  * @param className the class in the file.
- * @param original the text to replace, which must occur exactly once.
+ * @param original the text to replace, which must occur exactly once. Line wrapping is ignored.
  * @param replacement the mutated text.
  */
 public record MutatedSource(String className, String original, String replacement) {
@@ -46,11 +50,12 @@ public record MutatedSource(String className, String original, String replacemen
     }
 
     private String mutate(final String source) {
-        final int index = source.indexOf(original);
-        if (index < 0 || source.indexOf(original, index + 1) >= 0) {
+        final Pattern snippet = Pattern.compile(
+                Stream.of(original.split("\\s+", -1)).map(Pattern::quote).collect(Collectors.joining("\\s+")));
+        if (snippet.matcher(source).results().count() != 1) {
             throw new AssertionError(className + " must contain exactly one occurrence of: " + original);
         }
-        return source.substring(0, index) + replacement + source.substring(index + original.length());
+        return snippet.matcher(source).replaceFirst(Matcher.quoteReplacement(replacement));
     }
 
     private static String read(final Path source) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a listener's directory is removed only by that listener or after its death, even under races. */
 @Timeout(60)
 class ListenerDirectoryIT {
-    private static final int MAX_MESSAGE = ShmTransport.MIN_MESSAGE_LIMIT_BYTES;
+    private static final int MAX_MESSAGE = ShmLayout.MIN_MESSAGE_LIMIT_BYTES;
     private static final int ROUNDS = 100;
     private static final int THREADS = 2;
 
@@ -42,7 +42,7 @@ class ListenerDirectoryIT {
     void shouldRestoreDirectoryOfLiveListener() throws IOException {
         final ListenerDirectory liveListener = create(self);
         final RendezvousFile listenerFile = ListenerDirectory.read(listenerPath);
-        assertThat(StaleDirectories.remove(listenerPath, self)).isFalse();
+        assertThat(ListenerDirectory.removeIfDead(listenerPath, self)).isFalse();
         assertThat(ListenerDirectory.read(listenerPath)).isEqualTo(listenerFile);
         liveListener.close();
         assertThat(filesIn(directory)).isEmpty();
@@ -50,9 +50,9 @@ class ListenerDirectoryIT {
 
     @Test
     void shouldRemoveStaleDirectoryIdempotently() throws Exception {
-        ShmFileSystem.deregister(create(dead()));
-        assertThat(StaleDirectories.remove(listenerPath, self)).isTrue();
-        assertThat(StaleDirectories.remove(listenerPath, self)).isTrue();
+        ListenerDirectory.deregister(create(dead()));
+        assertThat(ListenerDirectory.removeIfDead(listenerPath, self)).isTrue();
+        assertThat(ListenerDirectory.removeIfDead(listenerPath, self)).isTrue();
         assertThat(filesIn(directory)).isEmpty();
     }
 
@@ -84,7 +84,7 @@ class ListenerDirectoryIT {
         final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         try {
             for (int round = 0; round < ROUNDS; round++) {
-                ShmFileSystem.deregister(create(dead));
+                ListenerDirectory.deregister(create(dead));
                 final List<ListenerDirectory> created = new ArrayList<>();
                 for (final Future<ListenerDirectory> each : threads.invokeAll(List.of(listening, listening))) {
                     if (each.get() != null) {

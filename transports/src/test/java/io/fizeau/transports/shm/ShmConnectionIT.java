@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a concurrent close at each stage of an accept. */
 class ShmConnectionIT {
-    private static final int MAX_MESSAGE = ShmTransport.MIN_MESSAGE_LIMIT_BYTES;
+    private static final int MAX_MESSAGE = ShmLayout.MIN_MESSAGE_LIMIT_BYTES;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
 

@@ -161,7 +161,7 @@ class ShmInvalidPeerIT {
             client.roundTrip(32);
         }
         assertThat(Files.exists(listenerPath)).isFalse();
-        ShmFileSystem.deregister(left);
+        ListenerDirectory.deregister(left);
     }
 
     @Test

@@ -67,7 +67,7 @@ class AddressErrorsIT {
             for (final Address wrong : new Address[] {new LocalPath("/tmp/x"), new Channel("aeron:ipc", 1)}) {
                 assertThatThrownBy(() -> node.connect(wrong, HANDLER))
                         .isInstanceOf(TransportException.class)
-                        .hasMessageContaining("address " + wrong.text() + " is not of the form that " + spec + " uses");
+                        .hasMessageContaining("address " + wrong.text() + " is not valid for " + spec);
                 assertThatThrownBy(() -> node.listen(wrong, HANDLER))
                         .isInstanceOf(TransportException.class)
                         .hasMessageContaining("for example");

@@ -189,6 +189,12 @@ class HostileTlsIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldTimeOutStalledHandshakeWithoutBlockingOthers(final String transport) throws IOException {
+        // The first handshake of a JVM loads and interprets the TLS stack, which can exceed the short timeout.
+        final String warmUpSpec = transport + "keys=" + TRUSTED_KEYS;
+        try (EchoServer server = new EchoServer(warmUpSpec);
+                EchoClient client = new EchoClient(warmUpSpec, server.address()).awaitOpen()) {
+            client.roundTrip(32);
+        }
         final String spec = transport + "connectTimeout=400ms&keys=" + TRUSTED_KEYS;
         try (EchoServer server = new EchoServer(spec);
                 EchoClient validClient = new EchoClient(spec, server.address()).awaitOpen();

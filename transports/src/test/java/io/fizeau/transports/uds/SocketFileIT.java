@@ -207,7 +207,7 @@ class SocketFileIT {
         try (Node node = open()) {
             assertThatThrownBy(() -> node.connect(new HostPort("127.0.0.1", 1), HANDLER))
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("address 127.0.0.1:1 is not of the form that uds uses")
+                    .hasMessageContaining("address 127.0.0.1:1 is not valid for uds")
                     .hasMessageContaining("for example /tmp/fizeau.sock");
         }
     }

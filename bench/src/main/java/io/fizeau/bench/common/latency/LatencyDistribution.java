@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class LatencyDistribution implements Serializable {
     private static final long serialVersionUID = 1L;
 
+    /** The highest trackable latency, one hour. Larger values are clamped to it. */
+    public static final long MAX_LATENCY_NS = 3_600_000_000_000L;
+
+    /** The precision of the histogram, which corresponds to 0.1%. */
+    public static final int SIGNIFICANT_DIGITS = 3;
+
     /** The min number of samples, and of episodes, above a supported percentile. */
     public static final int MIN_TAIL_COUNT = 10;
 
@@ -130,7 +136,7 @@ public final class LatencyDistribution implements Serializable {
     }
 
     private static Histogram newHistogram() {
-        return new Histogram(LatencyRecorder.MAX_LATENCY_NS, LatencyRecorder.SIGNIFICANT_DIGITS);
+        return new Histogram(MAX_LATENCY_NS, SIGNIFICANT_DIGITS);
     }
 
     /** Returns the number of samples, including the censored samples of missing messages. */

@@ -11,13 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe. One thread records, and its last write must happen-before another thread drains the recorder.
  */
 public final class LatencyRecorder {
-    /** The highest trackable latency, one hour. Larger values are clamped to it. */
-    public static final long MAX_LATENCY_NS = 3_600_000_000_000L;
-
-    /** The precision of the histogram, which corresponds to 0.1%. */
-    public static final int SIGNIFICANT_DIGITS = 3;
-
-    private final LatencyCounts values = new LatencyCounts(MAX_LATENCY_NS);
+    private final LatencyCounts values = new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS);
     private final @Nullable LatencyCounts risesFrom;
     private final @Nullable LatencyCounts risesTo;
     private int previousIndex;
@@ -25,8 +19,8 @@ public final class LatencyRecorder {
     private long slowestReceivedNs = Long.MIN_VALUE;
 
     private LatencyRecorder(final boolean countsEpisodes) {
-        this.risesFrom = countsEpisodes ? new LatencyCounts(MAX_LATENCY_NS) : null;
-        this.risesTo = countsEpisodes ? new LatencyCounts(MAX_LATENCY_NS) : null;
+        this.risesFrom = countsEpisodes ? new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS) : null;
+        this.risesTo = countsEpisodes ? new LatencyCounts(LatencyDistribution.MAX_LATENCY_NS) : null;
     }
 
     /** Returns a new recorder that also counts episodes. */
@@ -39,7 +33,7 @@ public final class LatencyRecorder {
         return new LatencyRecorder(false);
     }
 
-    /** Records one value, clamped to the range from 0 to {@link #MAX_LATENCY_NS}. Hot path. */
+    /** Records one value, clamped to the range from 0 to {@link LatencyDistribution#MAX_LATENCY_NS}. Hot path. */
     public void record(final long valueNs) {
         final int index = index(valueNs);
         record(index, previousIndex);
@@ -67,7 +61,7 @@ public final class LatencyRecorder {
     }
 
     private static int index(final long valueNs) {
-        return LatencyCounts.index(Math.max(0, Math.min(MAX_LATENCY_NS, valueNs)));
+        return LatencyCounts.index(Math.max(0, Math.min(LatencyDistribution.MAX_LATENCY_NS, valueNs)));
     }
 
     private void record(final int index, final int fromIndex) {
@@ -90,11 +84,11 @@ public final class LatencyRecorder {
      */
     public void recordMissing(final long count, final long episodes, final long deadlineNs) {
         if (count > 0) {
-            values.add(Math.min(MAX_LATENCY_NS, deadlineNs), count);
+            values.add(Math.min(LatencyDistribution.MAX_LATENCY_NS, deadlineNs), count);
         }
         if (episodes > 0 && risesFrom != null && risesTo != null) {
             risesFrom.add(0L, episodes);
-            risesTo.add(MAX_LATENCY_NS, episodes);
+            risesTo.add(LatencyDistribution.MAX_LATENCY_NS, episodes);
         }
     }
 
@@ -134,7 +128,8 @@ public final class LatencyRecorder {
     }
 
     private static Histogram histogramOf(final LatencyCounts counts) {
-        final Histogram histogram = new Histogram(MAX_LATENCY_NS, SIGNIFICANT_DIGITS);
+        final Histogram histogram =
+                new Histogram(LatencyDistribution.MAX_LATENCY_NS, LatencyDistribution.SIGNIFICANT_DIGITS);
         counts.drainTo(histogram);
         return histogram;
     }
@@ -161,7 +156,7 @@ public final class LatencyRecorder {
         /** Creates counts for values from 0 to the given max. */
         LatencyCounts(final long maxValue) {
             this.counts = new int[index(maxValue) + 1];
-            this.spilled = new Histogram(LatencyRecorder.MAX_LATENCY_NS, LatencyRecorder.SIGNIFICANT_DIGITS);
+            this.spilled = new Histogram(LatencyDistribution.MAX_LATENCY_NS, LatencyDistribution.SIGNIFICANT_DIGITS);
         }
 
         /** Adds 0 or 1 to the count at an {@link #index}. */

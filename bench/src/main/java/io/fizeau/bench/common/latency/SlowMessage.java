@@ -1,7 +1,7 @@
 package io.fizeau.bench.common.latency;
 
 /**
- * One retained message.
+ * One of the messages with the highest latency.
  *
  * @param latencyNs the latency, measured from the intended send time.
  * @param intendedSendNs the intended send time on the recording clock.

@@ -3,14 +3,10 @@ package io.fizeau.bench.common.settings;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.transports.datagram.trace.TraceSettings;
 import io.fizeau.transports.link.JvmCommand;
-import io.fizeau.transports.link.LinkClient;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
  * The default JVM options of a fork. Its servers inherit the fork's options, see {@link JvmCommand}.
@@ -114,26 +110,6 @@ public final class BenchmarkJvm {
     /** Returns whether an argument is one of {@link #cdsFlags}, and therefore does not affect measurements. */
     public static boolean isCdsFlag(final String argument) {
         return argument.startsWith(CDS_ARCHIVE_PREFIX) || argument.equals(CDS_LOG_OFF);
-    }
-
-    /**
-     * Returns whether a jar is an older build of Fizeau, whose servers ignore the fork's JVM options and whose forks cannot
-     * request servers on other hosts. Returns false for any other file.
-     */
-    public static boolean predatesSharedJvmOptions(final Path file) {
-        try (ZipFile jar = new ZipFile(file.toFile())) {
-            return contains(jar, LinkClient.class) && !contains(jar, JvmCommand.class);
-        } catch (final IOException e) {
-            return false;
-        }
-    }
-
-    /** Ignores the package, which can differ between builds. */
-    private static boolean contains(final ZipFile jar, final Class<?> type) {
-        final String suffix = '/' + type.getSimpleName() + ".class";
-        return jar.stream()
-                .map(ZipEntry::getName)
-                .anyMatch(name -> name.startsWith("io/fizeau/") && name.endsWith(suffix));
     }
 
     /** Returns the default flags in command line order. */

@@ -6,7 +6,7 @@ package io.fizeau.bench.common.stall;
  * @param log the stalls of client and server.
  * @param startNs the {@link System#nanoTime()} at which the interval started.
  * @param endNs the time at which it ended; later than the start.
- * @param pausedNs the time between its slices, in which nothing was measured and the log has no stalls.
+ * @param pausedNs the time between its slices, which is excluded from the measurement and from the stall log.
  */
 public record StallWindow(StallLog log, long startNs, long endNs, long pausedNs) {
     /** Creates a window without pauses. */

@@ -49,7 +49,7 @@ final class CompletionScript {
 
     private final List<String> cases = new ArrayList<>();
 
-    private CompletionScript() {
+    private CompletionScript(final List<String> commands) {
         final List<String> transports =
                 List.copyOf(Transports.installed().transports().keySet());
         candidatesByName = Map.of(
@@ -59,11 +59,12 @@ final class CompletionScript {
                 "--transport", transports,
                 "--baseline", transports,
                 "SPEC", transports,
-                "COMMAND", Commands.names());
+                "COMMAND", commands);
     }
 
     static String of(final CommandLine root) {
-        final CompletionScript script = new CompletionScript();
+        final CompletionScript script =
+                new CompletionScript(List.copyOf(root.getSubcommands().keySet()));
         root.getSubcommands().forEach((name, command) -> script.addCases(name, command.getCommandSpec()));
         return TEMPLATE.replace(
                         "@commands@", String.join(" ", root.getSubcommands().keySet()))

@@ -21,9 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description = "Checks whether this machine, or each of several hosts, is suitable for measurements.",
-        footer = {
-            "",
-            "Exit status: 0, also with warnings; 1 if a check is BAD or an experiment is OFF; 2 for bad input."
+        footer = {"", "Exit status: 0, also with warnings; 1 if a check is BAD or an self-test FAILED; 2 for bad input."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -36,7 +34,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Option(
             names = "--self-test",
-            description = "validate the harness with experiments whose result is known; needs about eight minutes on"
+            description = "validate the harness with experiments whose result is known; needs about twelve minutes on"
                     + " an idle machine")
     private boolean isSelfTest;
 

@@ -15,6 +15,9 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code run} and {@code sweep} share. Written by picocli and by {@link ExperimentFile}. */
 final class ExperimentOptions {
+    /** The transport with which a plug-in is compared by default. */
+    static final String DEFAULT_TRANSPORT = "tcp-nio";
+
     @Option(
             names = "--transports",
             split = ",",

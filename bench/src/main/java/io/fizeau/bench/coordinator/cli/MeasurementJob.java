@@ -4,7 +4,7 @@ import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RunLink;
 import java.util.List;
 
-/** A validated measurement. */
+/** A validated run or sweep that is ready to start. */
 interface MeasurementJob {
     /** Returns the size and the estimated duration in one line, followed by what else the command does. */
     List<String> description();

@@ -32,8 +32,6 @@ import picocli.CommandLine.Spec;
  * it to Slurm, send it to other hosts, or measure it here. Nothing starts before the validation is complete.
  */
 abstract class MeasuringCommand implements Callable<Integer> {
-    /** The transport with which a plug-in is compared by default. */
-    static final String DEFAULT_TRANSPORT = "tcp-nio";
 
     /** The keys that select other hosts, which the process on those hosts must not act on again. */
     private static final List<String> DISPATCH_KEYS = List.of("hosts", "via", "slurm", "nodes", "sbatch");
@@ -173,7 +171,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
         if (options.transports.isEmpty() && all.get(0).transport().isEmpty() && !pluginTransports.isEmpty()) {
             options.transports = new ArrayList<>(pluginTransports);
             if (!all.get(0).isNamed()) {
-                options.transports.add(0, DEFAULT_TRANSPORT);
+                options.transports.add(0, ExperimentOptions.DEFAULT_TRANSPORT);
             }
         }
         return new Experiment(

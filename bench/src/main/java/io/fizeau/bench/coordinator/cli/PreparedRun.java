@@ -37,6 +37,7 @@ import io.fizeau.bench.fork.fixture.MultiConnectionParams;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.SimulatedServersParams;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
@@ -220,7 +221,7 @@ final class PreparedRun {
 
     private RunLink network() {
         return options.network == null
-                ? RunLink.NONE
+                ? UnimpairedRunLink.LOOPBACK
                 : new UnimpairedRunLink(List.of("-D" + LinkControlServer.PROPERTY + '=' + options.network));
     }
 

@@ -6,6 +6,7 @@ import io.fizeau.bench.coordinator.plan.ExperimentException;
 import io.fizeau.bench.coordinator.plan.Profile;
 import io.fizeau.bench.coordinator.plan.RunPlan;
 import io.fizeau.bench.coordinator.progress.ProgressListener;
+import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RoundRunner;
@@ -188,7 +189,7 @@ final class RunCommand extends MeasuringCommand {
         }
         final boolean isSelfTest = options.against.contains(VariantSet.SELF);
         if (isSelfTest && suites.isEmpty() && options.transports.isEmpty() && options.plugins.isEmpty()) {
-            options.transports = List.of(DEFAULT_TRANSPORT, "tcp-blocking");
+            options.transports = List.of(ExperimentOptions.DEFAULT_TRANSPORT, "tcp-blocking");
         }
         if (suites.isEmpty()) {
             suites = defaultSuites(variants, isSelfTest);
@@ -376,7 +377,7 @@ final class RunCommand extends MeasuringCommand {
         final Experiment experiment = run.experiment();
         final RunFolder folder;
         final RunOutcome outcome;
-        try (ProgressListener progress = ProgressListener.of(settings.terminal(), run.plan())) {
+        try (ProgressListener progress = ProgressListeners.of(settings.terminal(), run.plan())) {
             final RunMetadata metadata = run.metadata(experiment.profile().label(), progress, interruption);
             if (interruption.isRequested()) {
                 return ExitStatus.INTERRUPTED;

@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
 import io.fizeau.bench.common.settings.BenchProperties;
-import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.hosts.ClientFiles;
 import io.fizeau.bench.coordinator.hosts.RequestedJvm;
@@ -16,7 +15,6 @@ import io.fizeau.bench.coordinator.runner.ExternalBuild;
 import io.fizeau.bench.coordinator.runner.ForkJvm;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.coordinator.runner.Revision;
-import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Transport;
@@ -189,7 +187,7 @@ final class VariantSet {
                                 .map(Transport::name),
                         registry.layers().values().stream()
                                 .filter(PluginLoader::isPlugin)
-                                .map(layer -> MeasuringCommand.DEFAULT_TRANSPORT + '+' + layer.name()))
+                                .map(layer -> ExperimentOptions.DEFAULT_TRANSPORT + '+' + layer.name()))
                 .toList();
     }
 
@@ -246,10 +244,6 @@ final class VariantSet {
         }
         return other.map(build -> ExperimentException.at(variant.key("build"), () -> {
             build.requireSameJmh(ownBuild);
-            if (!variant.jvmArgs().isEmpty() && BenchmarkJvm.predatesSharedJvmOptions(build.jar())) {
-                throw TransportException.badRequest(
-                        build.name() + " is too old for JVM options: its servers would ignore them");
-            }
             return Deployment.ofOtherBuild(variant, rows, build, launch);
         }));
     }

@@ -49,8 +49,6 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     private static final Pattern IP_ADDRESS =
             Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f]{1,4}(:[0-9a-f]{1,4}){7}(%[\\w.-]+)?");
 
-    static final String KEYS_DIRECTORY = "keys";
-
     private final HostsRequest request;
     private final Path scratchDirectory;
     private final List<HostShell> hosts = new ArrayList<>();
@@ -223,7 +221,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     /** Sends the files, and keys that exist for this run only, to the standard input of tar on each host. */
     private void installFiles() throws IOException {
         final Path keys = Files.createDirectory(scratchDirectory.resolve("run-keys"));
-        KeyDirectoryGenerator.generateIfAbsent(keys.resolve(KEYS_DIRECTORY));
+        KeyDirectoryGenerator.generateIfAbsent(keys.resolve(PreparedHost.KEYS_DIRECTORY));
         final Path files = Files.createDirectory(scratchDirectory.resolve("run-files"));
         for (final Path file : request.files()) {
             Files.createSymbolicLink(files.resolve(installedName(file)), file);

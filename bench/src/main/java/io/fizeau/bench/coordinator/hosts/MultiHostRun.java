@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -56,12 +55,6 @@ public final class MultiHostRun {
         }
         if (request.transports().isEmpty()) {
             throw TransportException.badRequest("--hosts requires a network transport, such as --transports tcp-nio");
-        }
-        for (final Path file : request.files()) {
-            if (BenchmarkJvm.predatesSharedJvmOptions(file)) {
-                throw TransportException.badRequest(
-                        file + " is too old to run on several hosts: compare it without --hosts");
-            }
         }
         RunFolder.check(request.out());
         final PrintStream console = settings.terminal().out();

@@ -12,10 +12,13 @@ import java.util.List;
  * @param manifest the host manifest, as one line of JSON.
  */
 record PreparedHost(HostShell host, String home, String address, String manifest) {
+    /** The subdirectory of the work directory that holds the keys. */
+    static final String KEYS_DIRECTORY = "keys";
+
     /** Returns a script that runs the launcher on the host. */
     String launcher(final List<String> arguments) {
         return "export " + KeyDirectory.ENVIRONMENT_VARIABLE + '='
-                + HostShell.quoted(host.workDirectory() + '/' + HostGroup.KEYS_DIRECTORY) + "; exec "
+                + HostShell.quoted(host.workDirectory() + '/' + KEYS_DIRECTORY) + "; exec "
                 + HostShell.quoted(home + "/fizeau") + ' ' + HostShell.quoted(arguments);
     }
 

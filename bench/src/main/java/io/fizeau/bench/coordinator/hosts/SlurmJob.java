@@ -12,8 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A Slurm job array that measures one experiment. Each part runs all rounds on its own nodes. Immutable.
@@ -35,15 +39,57 @@ public record SlurmJob(
         Path folder,
         Path home) {
     /** The experiment without the keys that submit it. */
-    static final String PART_EXPERIMENT = "part.yaml";
+    private static final String PART_EXPERIMENT = "part.yaml";
+
+    /** A single long option whose value the user has not quoted. */
+    private static final Pattern OPTION_TO_QUOTE = Pattern.compile("(--[\\w-]+=)(?![\"']|.* --?\\w)(.+)");
 
     /**
-     * Returns the job script.
+     * Returns the job script, whose argument is the number of the first part of its array.
      *
      * @throws TransportException if sbatch cannot parse the folder's path or an option.
      */
     public String script() {
-        return Slurm.script(this);
+        // A backslash disables the filename patterns of sbatch, and a line break ends a directive.
+        if (!folder.toString().matches("[^\\\\\\p{Cc}]*")) {
+            throw TransportException.badRequest(
+                    "Slurm cannot write to a path with a backslash or a control character: choose another --out");
+        }
+        return String.format(
+                Locale.ROOT,
+                """
+                #!/bin/bash
+                #SBATCH --job-name=fizeau-%s
+                #SBATCH --nodes=%d --ntasks-per-node=1 --exclusive
+                #SBATCH --requeue
+                #SBATCH --output=%s
+                %sset -euo pipefail
+
+                part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
+                servers=$(scontrol show hostnames "$SLURM_JOB_NODELIST" | grep -vx "$SLURMD_NODENAME" | paste -sd,)
+
+                # After a requeue, discard the results of the previous attempt.
+                [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
+                status=0
+                %s %s --hosts "localhost,$servers" --via srun --out %s/parts/$part --seed $((%d + part)) %s || status=$?
+
+                # A run detects a failed node long before SlurmdTimeout expires, so it requeues itself, at most three times.
+                # The last task's SLURM_JOB_ID would requeue the whole array.
+                if [ $status != 0 ] && [ "${SLURM_RESTART_COUNT:-0}" -lt 3 ] && ! timeout 20 srun --overlap true; then
+                    scontrol requeue "${SLURM_ARRAY_JOB_ID}_$SLURM_ARRAY_TASK_ID"
+                fi
+                exit $status
+                """,
+                label,
+                nodes,
+                directiveValue(folder.toString().replace("%", "%%") + "/logs/%A-%a.txt"),
+                sbatchOptions.stream().map(SlurmJob::directive).collect(Collectors.joining()),
+                HostShell.quoted(folder.toString()),
+                HostShell.quoted(home + "/fizeau"),
+                command,
+                HostShell.quoted(folder.toString()),
+                seed,
+                HostShell.quoted(folder.resolve(PART_EXPERIMENT).toString()));
     }
 
     /**
@@ -79,5 +125,21 @@ public record SlurmJob(
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + folder + ": " + e.getMessage(), e);
         }
+    }
+
+    private static String directive(final String option) {
+        if (option.chars().anyMatch(Character::isISOControl)) {
+            throw TransportException.badRequest(
+                    "--sbatch cannot contain control characters: give each option its own --sbatch");
+        }
+        final Matcher matcher = OPTION_TO_QUOTE.matcher(option);
+        return "#SBATCH " + (matcher.matches() ? matcher.group(1) + directiveValue(matcher.group(2)) : option) + '\n';
+    }
+
+    /** Quotes a value for the parser of sbatch, which is not a shell. */
+    private static String directiveValue(final String value) {
+        return HostShell.quoted(value).equals(value)
+                ? value
+                : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -138,7 +138,7 @@ public final class EmulatedRunLink implements RunLink {
         /**
          * Measures the capacity of the link if any row has an offered rate.
          *
-         * @return packets per second; empty if nothing was measured.
+         * @return packets per second; empty if the probe yields no result.
          * @throws TransportException if a row exceeds the capacity.
          */
         static OptionalLong check(final LinkKind kind, final Link link, final List<PlannedRow> rows) {

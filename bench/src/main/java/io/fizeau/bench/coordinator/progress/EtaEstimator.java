@@ -14,7 +14,7 @@ final class EtaEstimator {
     private int forks;
     private final long plannedForkNs;
     private int finished;
-    long elapsedNs;
+    private long elapsedNs;
     private long forkStartNs;
     private boolean isForkRunning;
     private int runningForks;
@@ -44,6 +44,10 @@ final class EtaEstimator {
 
     void replan(final int newForks) {
         forks = newForks;
+    }
+
+    long elapsedNs() {
+        return elapsedNs;
     }
 
     int finished() {

@@ -58,7 +58,7 @@ public final class PlainProgress implements ProgressListener {
 
     private void beforeStart(final int newRound) {
         round = newRound;
-        if (!hasShownTable && eta.elapsedNs >= FIRST_TABLE_DELAY.toNanos()) {
+        if (!hasShownTable && eta.elapsedNs() >= FIRST_TABLE_DELAY.toNanos()) {
             printTable();
         }
     }

@@ -1,19 +1,10 @@
 package io.fizeau.bench.coordinator.progress;
 
-import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.plan.PlannedRow;
-import io.fizeau.bench.coordinator.plan.RunPlan;
 import java.util.List;
 
 /** A listener for the progress of a run. All methods are called by the thread that executes the run. */
 public interface ProgressListener extends AutoCloseable {
-    /** Returns a live display for an interactive terminal, and append-only output otherwise. */
-    static ProgressListener of(final Terminal terminal, final RunPlan plan) {
-        return terminal.isInteractive()
-                ? new LiveProgress(terminal, plan)
-                : new PlainProgress(terminal.out(), plan, System::nanoTime);
-    }
-
     /** Returns the name of a slice group for a status line. */
     static String groupName(final List<PlannedRow> rows) {
         return rows.get(0).scenarioLabel() + ": " + rows.size() + " forks in time slices";

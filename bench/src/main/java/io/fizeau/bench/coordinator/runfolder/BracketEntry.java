@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The max sustainable rate of one transport.
+ * The max sustainable rate of one transport in the run manifest.
  *
  * @param params the parameters of its forks, without the rate.
  * @param sustainedPerSecond the highest rate that all its forks sustained; 0 if there is none.

@@ -217,7 +217,7 @@ public final class JmhJson {
                 params.getTimeout());
     }
 
-    /** Removes the options that configure the harness and are not part of what was measured. */
+    /** Removes the options that configure the harness and do not affect the measurement. */
     private static List<String> withoutHarnessOptions(final Collection<String> jvmArgs) {
         return jvmArgs.stream()
                 .filter(argument -> !argument.startsWith("-D" + BenchProperties.NOTES_PROPERTY + '=')

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import java.util.Map;
 
 /**
- * A fork: the execution of one row in one round.
+ * A fork in the run manifest: the execution of one row in one round.
  *
  * @param index the zero-based position in execution order.
  * @param round the zero-based round.

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A measured transport.
+ * A measured transport in the run manifest.
  *
  * @param spec the spec string.
  * @param name the transport's name.

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 /**
- * The rounds of a run.
+ * The round counts in the run manifest.
  *
  * @param planned the number of planned rounds.
  * @param finished the number of completed rounds.

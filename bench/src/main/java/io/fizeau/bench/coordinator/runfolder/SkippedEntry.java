@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 /**
- * A skipped transport.
+ * A skipped transport in the run manifest.
  *
  * @param spec the spec string.
  * @param reason a one-line explanation.

@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import java.util.List;
 
 /**
- * The settings and results of a sweep.
+ * The settings and results of a sweep in the run manifest.
  *
  * @param slo the response time limits, as the user wrote them; may be empty.
  * @param fromPerSecond the initial rate.

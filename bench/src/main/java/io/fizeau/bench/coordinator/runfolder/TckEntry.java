@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 
 /**
- * The TCK result of a transport.
+ * The TCK result of a transport in the run manifest.
  *
  * @param verdict {@code PASSED}, {@code FAILED} or {@code NOT_RUN}.
  * @param passed the number of passed tests.

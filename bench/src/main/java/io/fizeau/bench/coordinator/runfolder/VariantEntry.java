@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A variant. The first six components are those of the experiment file; the others are as in the manifest itself.
+ * A variant in the run manifest. The first six components are those of the experiment file; the others are as at
+ * the manifest's top level.
  *
  * @param against the other build; empty for this one.
  */

@@ -6,7 +6,6 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.file.ScratchDirectory;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,19 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /**
- * A query to another build. It runs in a process with that build's class path, followed by this build's
- * {@link BuildStatement}. Used by one thread.
+ * A query to another build. It runs that build's {@link BuildStatement} in a separate process.
+ * Used by one thread.
  *
  * @param name the user's name for the build.
  * @param plugins the class paths of its plug-ins.
  */
 record BuildQuery(String name, String classPath, String plugins) {
     private static final long POLL_MS = 100;
-    private static final String STATEMENT_CLASS_FILE = '/' + BuildStatement.class.getSimpleName() + ".class";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
@@ -42,10 +38,9 @@ record BuildQuery(String name, String classPath, String plugins) {
     Map<String, Object> execute(final long timeoutS, final Consumer<String> onTest, final List<String> arguments) {
         try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-question"))) {
             final Path errors = workspace.root().resolve("errors.txt");
-            copyStatement(workspace.root());
             // Redirects to a file, so that no process started by the other build can block this thread in a read.
             final Path output = Files.createFile(workspace.root().resolve("output.txt"));
-            final Process process = workspace.start(new ProcessBuilder(command(workspace.root(), arguments))
+            final Process process = workspace.start(new ProcessBuilder(command(arguments))
                     .redirectOutput(output.toFile())
                     .redirectError(errors.toFile()));
             final String response = read(process, output, timeoutS, onTest);
@@ -64,35 +59,16 @@ record BuildQuery(String name, String classPath, String plugins) {
         }
     }
 
-    private List<String> command(final Path directory, final List<String> arguments) throws IOException {
+    private List<String> command(final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(BenchmarkJvm.ADD_OPENS, BenchmarkJvm.NATIVE_ACCESS));
         command.addAll(PluginLoader.jvmArguments(plugins));
         command.add("-cp");
-        command.add(classPath + File.pathSeparatorChar + directory);
-        command.add(statementClassName());
+        command.add(classPath);
+        command.add(BuildStatement.class.getName());
         command.addAll(arguments);
         return command;
-    }
-
-    /**
-     * Returns the other build's own {@link BuildStatement} class, in whichever package, or else that of this build.
-     */
-    private String statementClassName() throws IOException {
-        final Path jar = Path.of(classPath.split(File.pathSeparator, 2)[0]);
-        if (Files.isRegularFile(jar)) {
-            try (ZipFile zip = new ZipFile(jar.toFile())) {
-                return zip.stream()
-                        .map(ZipEntry::getName)
-                        .filter(entryName -> entryName.endsWith(STATEMENT_CLASS_FILE))
-                        .findFirst()
-                        .map(entryName ->
-                                entryName.replace('/', '.').substring(0, entryName.length() - ".class".length()))
-                        .orElse(BuildStatement.class.getName());
-            }
-        }
-        return BuildStatement.class.getName();
     }
 
     /** Reads the output until the process exits or the timeout expires. */
@@ -124,19 +100,6 @@ record BuildQuery(String name, String classPath, String plugins) {
 
     private static String decodeUtf8(final String bytes) {
         return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    }
-
-    /** Copies only this class, so that nothing else from this build is on the other build's class path. */
-    private static void copyStatement(final Path directory) throws IOException {
-        final String classFile = BuildStatement.class.getName().replace('.', '/') + ".class";
-        final Path copy = directory.resolve(classFile);
-        Files.createDirectories(copy.getParent());
-        try (InputStream in = BuildStatement.class.getClassLoader().getResourceAsStream(classFile)) {
-            if (in == null) {
-                throw new IOException(classFile + " is missing in this build");
-            }
-            Files.copy(in, copy);
-        }
     }
 
     private static String errorSummary(final Path errors) throws IOException {

@@ -12,7 +12,6 @@ import io.fizeau.core.tck.TckTestStatus;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
-import io.fizeau.core.transport.Transport;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
 import java.io.PrintStream;
@@ -25,8 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Reports the properties of a build: the guarantees of its transports, their TCK results, and the serial form of its
- * fork results. To inspect another build, {@link #main} runs in a separate process with that build's jar ahead of this
- * class on the class path. It must therefore remain a single class file, and use only the APIs that it reports on.
+ * fork results. To inspect another build, its own {@link #main} runs in a separate process.
  * Stateless.
  */
 public final class BuildStatement {
@@ -98,7 +96,7 @@ public final class BuildStatement {
         fields.put("maxMessageBytes", guarantees.maxMessageBytes());
         fields.put("waitStrategy", waitStrategy(guarantees));
         fields.put("crossProcess", guarantees.has(Guarantee.CROSSES_PROCESSES));
-        fields.put("datagrams", sendsDatagrams(transport.transport()));
+        fields.put("datagrams", transport.transport().sendsDatagrams());
         fields.put("available", availability.isAvailable());
         fields.put("reason", availability.reason());
         return fields;
@@ -124,10 +122,7 @@ public final class BuildStatement {
         fields.put("skipped", report.count(TckTestStatus.SKIPPED));
         fields.put(
                 "detail",
-                Stream.of(TckTestStatus.values())
-                        // Compares names, because older builds lack the second constant.
-                        .filter(result ->
-                                result.name().equals("FAILED") || result.name().equals("WARNING"))
+                Stream.of(TckTestStatus.FAILED, TckTestStatus.WARNING)
                         .flatMap(result -> report.withStatus(result).stream())
                         .findFirst()
                         .map(failure -> failure.name() + ": " + failure.reason())
@@ -135,22 +130,10 @@ public final class BuildStatement {
         return fields;
     }
 
-    private static boolean sendsDatagrams(final Transport transport) {
-        try {
-            return transport.sendsDatagrams();
-        } catch (final NoSuchMethodError e) {
-            return false; // older builds lack the method
-        }
-    }
-
     private static String waitStrategy(final Guarantees guarantees) {
         return guarantees.has(Guarantee.BLOCKING_DELIVERY)
                 ? "blocking"
-                // Compares the label, because older builds lack the constant.
-                : guarantees.all().stream()
-                                .anyMatch(guarantee -> guarantee.label().equals("library-threads"))
-                        ? "library threads"
-                        : "spinning";
+                : guarantees.has(Guarantee.LIBRARY_THREADS) ? "library threads" : "spinning";
     }
 
     private static Map<String, Object> transportOrError(final Transports registry, final String spec) {

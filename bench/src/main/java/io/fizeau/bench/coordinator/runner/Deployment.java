@@ -7,6 +7,7 @@ import io.fizeau.bench.coordinator.progress.ProgressListener;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;

@@ -24,8 +24,12 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * @param benchmarks its JMH benchmark list, by fully qualified name.
  */
 public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<String, BenchmarkListEntry> benchmarks) {
-    /** The classes that JMH in this process makes a fork load. All others follow from the benchmark. */
+    /**
+     * The classes that a compatible build has: one that marks the current SPI, parameter names and serialised classes,
+     * and the profilers that JMH in this process makes a fork load.
+     */
     private static final List<String> REQUIRED_CLASSES = List.of(
+            "io.fizeau.core.transport.ThreadingSupport",
             "io.fizeau.bench.jmh.LatencyProfiler",
             "io.fizeau.bench.jmh.NoiseProfiler",
             "io.fizeau.bench.jmh.ServerProfiler");
@@ -69,13 +73,15 @@ public record ExternalBuild(String name, Path jar, BuildInfo buildInfo, Map<Stri
                         "is not a benchmarks jar: it lists no JMH benchmarks; use a jar such as"
                                 + " bench/target/benchmarks.jar");
             }
-            final BuildInfo buildInfo = BuildInfo.ofJar(absolute, gitCommit, gitDirty);
             for (final String className : REQUIRED_CLASSES) {
                 if (!containsClass(absolute, className)) {
-                    throw rejection(name, "is too old to compare with this build: it has no " + className);
+                    throw rejection(
+                            name,
+                            "is too old to run together with this build (it has no " + className
+                                    + "): run that build on its own, then use 'fizeau compare'");
                 }
             }
-            return new ExternalBuild(name, absolute, buildInfo, benchmarks);
+            return new ExternalBuild(name, absolute, BuildInfo.ofJar(absolute, gitCommit, gitDirty), benchmarks);
         } catch (final IOException e) {
             throw rejection(name, "is not a valid jar: " + e.getMessage(), e);
         }

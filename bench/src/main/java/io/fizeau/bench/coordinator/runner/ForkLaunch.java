@@ -4,18 +4,12 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.plan.BenchmarkEntries;
 import io.fizeau.bench.coordinator.plan.PlannedVariant;
-import io.fizeau.bench.protocol.SliceChannel;
 import io.fizeau.core.registry.PluginLoader;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.util.Utils;
 
@@ -70,25 +64,6 @@ public record ForkLaunch(
 
     private BenchmarkListEntry entry(final String benchmark) {
         return Objects.requireNonNull(benchmarks.get(benchmark), benchmark);
-    }
-
-    /** Returns whether the variant's build can run in time slices. */
-    boolean supportsSlices() {
-        final String resource = SliceChannel.class.getName().replace('.', '/') + ".class";
-        for (final String entry : classPath.split(File.pathSeparator, -1)) {
-            if (Files.exists(Path.of(entry, resource)) || containsEntry(entry, resource)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean containsEntry(final String jar, final String name) {
-        try (ZipFile zip = new ZipFile(jar)) {
-            return zip.getEntry(name) != null;
-        } catch (final IOException e) {
-            return false;
-        }
     }
 
     /** Runs an action that launches one fork. JMH has no option for the class path; it reads the system property. */

@@ -35,7 +35,7 @@ final class ForkNotes implements AutoCloseable {
         return directory;
     }
 
-    /** Returns the notes file of a fork that runs alone. Older builds put their other files beside it under fixed names. */
+    /** Returns the notes file of a fork that runs alone. */
     Path file() {
         return directory.resolve("notes.json");
     }

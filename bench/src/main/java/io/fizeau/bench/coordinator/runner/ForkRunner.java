@@ -165,8 +165,10 @@ public final class ForkRunner implements AutoCloseable {
             isOnTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
         }
         final String failure = !isOnTime
-                ? timeoutMessage("the fork", timeout)
-                : fork.hasIterationTimedOut() ? timeoutMessage("an iteration", iterationTimeout(row)) : fork.failure();
+                ? RunningFork.timeoutMessage("the fork", timeout)
+                : fork.hasIterationTimedOut()
+                        ? RunningFork.timeoutMessage("an iteration", iterationTimeout(row))
+                        : fork.failure();
         final RunResult result = fork.result();
         final ForkOutcome outcome =
                 outcome(notes.file(), result == null ? null : JmhJson.memoize(result), failure, startedAt);
@@ -174,11 +176,6 @@ public final class ForkRunner implements AutoCloseable {
                 .withNotes(coreToCoreNotes(
                         outcome.notes().getOrDefault("clientCpu", ""),
                         outcome.notes().getOrDefault("serverCpu", "")));
-    }
-
-    /** Returns whether this variant's build can run in time slices. */
-    boolean supportsSlices() {
-        return launch.supportsSlices();
     }
 
     /**
@@ -327,11 +324,6 @@ public final class ForkRunner implements AutoCloseable {
         folder.traces(index).ifPresent(path -> arguments.add("-D" + TraceSettings.DIRECTORY_PROPERTY + '=' + path));
         arguments.addAll(link.jvmArguments(row));
         return arguments.toArray(new String[0]);
-    }
-
-    static String timeoutMessage(final String subject, final Duration timeout) {
-        return subject + " was killed at its time limit of " + timeout.toSeconds()
-                + " s: jmh.log in the run folder has its output; '-- -to TIME' sets the limit of an iteration";
     }
 
     private JmhLog openLog(final boolean isAlone) {

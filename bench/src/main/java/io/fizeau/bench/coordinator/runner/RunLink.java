@@ -6,9 +6,6 @@ import java.util.Map;
 
 /** The link through which the forks of a run send, either emulated or unimpaired. Used by one thread. */
 public interface RunLink extends AutoCloseable {
-    /** Plain loopback, without emulation. */
-    RunLink NONE = new UnimpairedRunLink(List.of());
-
     /** Returns the JVM options with which a row's fork finds the link; may be empty. */
     List<String> jvmArguments(PlannedRow row);
 

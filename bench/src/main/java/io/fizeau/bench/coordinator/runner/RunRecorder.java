@@ -49,7 +49,7 @@ public final class RunRecorder {
     private int finishedRounds;
     private @Nullable StoppingStatus stopping;
     private String writeError = ""; // Set by tryWrite.
-    private SweepEntry sweep; // Set by the run's thread.
+    private @Nullable SweepEntry sweep; // Set by the run's thread.
 
     /** Creates a recorder, and writes the initial manifest. */
     public RunRecorder(final RunFolder folder, final RunPlan plan, final RunMetadata metadata) {

@@ -216,6 +216,12 @@ final class RunningFork implements AutoCloseable {
         return oneLine(message == null ? deepest.getClass().getName() : message);
     }
 
+    /** Returns the failure reason of a fork, iteration or slice that exceeded its timeout. */
+    static String timeoutMessage(final String subject, final Duration timeout) {
+        return subject + " was killed at its time limit of " + timeout.toSeconds()
+                + " s: jmh.log in the run folder has its output; '-- -to TIME' sets the limit of an iteration";
+    }
+
     private static String oneLine(final String text) {
         return text.lines().findFirst().orElse("").strip();
     }

@@ -63,14 +63,12 @@ final class ScenarioRunner {
         this.progress = progress;
         this.isStopped = isStopped;
         unsliceable.putAll(plan.slices().optedOut());
-        runners.forEach((variant, runner) -> {
-            final String reason = !JobControl.isAvailable()
-                    ? "processes cannot be stopped on this platform"
-                    : runner.supportsSlices() ? "" : "its build predates time slices";
-            plan.slices().sliced().keySet().stream()
-                    .filter(row -> row.variant().equals(variant) && !reason.isEmpty())
-                    .forEach(row -> unsliceable.put(row, reason));
-        });
+        if (!JobControl.isAvailable()) {
+            plan.slices()
+                    .sliced()
+                    .keySet()
+                    .forEach(row -> unsliceable.put(row, "processes cannot be stopped on this platform"));
+        }
     }
 
     /**

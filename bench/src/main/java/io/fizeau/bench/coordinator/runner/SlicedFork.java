@@ -126,7 +126,7 @@ final class SlicedFork implements AutoCloseable {
             enter(SlicedForkState.EXITING);
         }
         if (state != SlicedForkState.STOPPED && !fork.hasExited() && nsInState() > timeout.toNanos()) {
-            abort(ForkRunner.timeoutMessage(wasStopped ? "a slice" : "the fork", timeout));
+            abort(RunningFork.timeoutMessage(wasStopped ? "a slice" : "the fork", timeout));
         } else if (state != SlicedForkState.STOPPED && fork.hasExited()) {
             close();
         }

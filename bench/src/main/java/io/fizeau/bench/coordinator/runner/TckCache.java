@@ -6,6 +6,7 @@ import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,12 +76,20 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         final MessageDigest digest = BuildInfo.sha256();
         digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + spec).getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
-        for (final Object part : TckResults.parts(transports, spec)) {
+        for (final Object part : parts(transports, spec)) {
             if (part.getClass().getClassLoader() instanceof PluginLoader plugin) {
                 digest.update(hash(plugin).getBytes(StandardCharsets.UTF_8));
             }
         }
         return directory.resolve(HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES) + ".json");
+    }
+
+    /** Returns the transport and the layers of a spec. */
+    static List<Object> parts(final Transports transports, final String spec) {
+        final ConfiguredTransport resolved = transports.resolve(spec);
+        final List<Object> parts = new ArrayList<>(List.of(resolved.transport()));
+        resolved.spec().layers().forEach(layer -> parts.add(transports.layers().get(layer.name())));
+        return parts;
     }
 
     private static String hash(final PluginLoader plugin) {

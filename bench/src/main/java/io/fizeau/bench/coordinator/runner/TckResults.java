@@ -9,8 +9,6 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
 import io.fizeau.core.tck.TckTestResult;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -87,16 +85,8 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
      * them.
      */
     static boolean isBuiltIn(final String spec) {
-        return parts(Transports.installed(), spec).stream()
+        return TckCache.parts(Transports.installed(), spec).stream()
                 .allMatch(part -> part.getClass().getPackageName().startsWith(BUILT_IN_PACKAGE));
-    }
-
-    /** Returns the transport and the layers of a spec. */
-    static List<Object> parts(final Transports transports, final String spec) {
-        final ConfiguredTransport resolved = transports.resolve(spec);
-        final List<Object> parts = new ArrayList<>(List.of(resolved.transport()));
-        resolved.spec().layers().forEach(layer -> parts.add(transports.layers().get(layer.name())));
-        return parts;
     }
 
     /** A way to run the TCK. */

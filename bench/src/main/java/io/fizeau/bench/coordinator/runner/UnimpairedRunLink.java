@@ -10,6 +10,9 @@ import java.util.Map;
  * @param flags the JVM options that every fork needs.
  */
 public record UnimpairedRunLink(List<String> flags) implements RunLink {
+    /** Plain loopback, which needs no JVM options. */
+    public static final RunLink LOOPBACK = new UnimpairedRunLink(List.of());
+
     @Override
     public List<String> jvmArguments(final PlannedRow row) {
         return flags;

@@ -13,7 +13,7 @@ import java.math.MathContext;
  * @param unit the unit of all values; may be empty.
  * @param tolerance the tolerance, as text.
  */
-public record Expectation(String expected, double value, double low, double high, String unit, String tolerance) {
+record Expectation(String expected, double value, double low, double high, String unit, String tolerance) {
     private static final MathContext DISPLAY_PRECISION = new MathContext(4);
     private static final double HUNDRED = 100.0;
 
@@ -22,7 +22,7 @@ public record Expectation(String expected, double value, double low, double high
      *
      * @param unit the unit of both values; may be empty.
      */
-    public static Expectation within(final double value, final double plusMinus, final String unit) {
+    static Expectation within(final double value, final double plusMinus, final String unit) {
         return new Expectation(
                 format(value, unit), value, value - plusMinus, value + plusMinus, unit, "+-" + format(plusMinus, unit));
     }
@@ -33,7 +33,7 @@ public record Expectation(String expected, double value, double low, double high
      * @param value a positive value.
      * @param unit may be empty.
      */
-    public static Expectation withinPercent(final double value, final double percent, final String unit) {
+    static Expectation withinPercent(final double value, final double percent, final String unit) {
         final double amount = value * percent / HUNDRED;
         return new Expectation(
                 format(value, unit), value, value - amount, value + amount, unit, "+-" + format(percent, "%"));
@@ -45,8 +45,7 @@ public record Expectation(String expected, double value, double low, double high
      * @param min the positive lower bound.
      * @param unit may be empty.
      */
-    public static Expectation betweenWithPercent(
-            final double min, final double max, final double percent, final String unit) {
+    static Expectation betweenWithPercent(final double min, final double max, final double percent, final String unit) {
         return new Expectation(
                 format(min, "") + " to " + format(max, unit),
                 (min + max) / 2,
@@ -63,8 +62,7 @@ public record Expectation(String expected, double value, double low, double high
      * @param measured the measurement, in this expectation's unit.
      * @param note may be empty.
      */
-    public SelfTestOutcome evaluate(
-            final String experiment, final String metric, final double measured, final String note) {
+    SelfTestOutcome evaluate(final String experiment, final String metric, final double measured, final String note) {
         final boolean isWithin = measured >= low && measured <= high;
         return new SelfTestOutcome(
                 experiment,
@@ -82,7 +80,7 @@ public record Expectation(String expected, double value, double low, double high
      *
      * @param unit the suffix; may be empty.
      */
-    public static String format(final double value, final String unit) {
+    static String format(final double value, final String unit) {
         final String number = Double.isFinite(value)
                 ? plain(new BigDecimal(value).round(DISPLAY_PRECISION).stripTrailingZeros())
                 : "none";

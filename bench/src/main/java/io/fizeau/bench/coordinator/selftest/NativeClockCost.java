@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
 /**
- * The result of the C loop.
+ * The cost of reading the clock in a C loop.
  *
  * @param costNs the nanoseconds per clock read.
  * @param error the reason why there is no result, or empty.

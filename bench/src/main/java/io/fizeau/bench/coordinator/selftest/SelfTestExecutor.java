@@ -28,10 +28,10 @@ public final class SelfTestExecutor {
     /** Runs the self-tests until all are done or shutdown is requested, and returns their outcomes in order. */
     public List<SelfTestOutcome> run() {
         final List<SelfTestOutcome> outcomes = new ArrayList<>();
-        progress.onSelfTests(selfTests);
+        progress.onSelfTests(selfTests.stream().map(SelfTest::plannedTime).toList());
         for (int i = 0; i < selfTests.size() && !runner.isInterrupted(); i++) {
             final SelfTest selfTest = selfTests.get(i);
-            progress.onSelfTest(i);
+            progress.onSelfTest(i, selfTest.name(), selfTest.description());
             runner.resetNoise();
             try {
                 outcomes.addAll(attributeToNoise(selfTest.run(runner)));

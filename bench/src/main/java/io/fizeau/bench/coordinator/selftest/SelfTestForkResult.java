@@ -13,7 +13,7 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
 /**
- * The metrics of one fork.
+ * The metrics of one fork of a self-test.
  *
  * @param result JMH's result.
  */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param metric the name of the metric.
  * @param expected the expected value, as text.
  * @param tolerance the allowed deviation, as text; empty for a categorical result.
- * @param measured the measured value, as text; empty if nothing was measured.
+ * @param measured the measured value, as text; empty if there is none.
  * @param values the numeric values, or null for a categorical result.
  * @param verdict whether the measurement matches the expectation.
  * @param note additional information, such as the reason for a skip; may be empty.

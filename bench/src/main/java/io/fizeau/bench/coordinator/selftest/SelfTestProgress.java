@@ -18,13 +18,13 @@ public final class SelfTestProgress implements ProgressListener {
 
     private final Terminal terminal;
     private final LongSupplier clockNs;
-    private List<SelfTest> selfTests = List.of();
+    private List<Duration> plannedTimes = List.of();
+    private String title = "";
     private int current;
     private long currentStartNs;
     private int forks;
 
-    @Nullable
-    String lastFailure; // Reset at the start of each fork series.
+    private @Nullable String lastFailure;
 
     /**
      * Creates the display.
@@ -36,11 +36,13 @@ public final class SelfTestProgress implements ProgressListener {
         this.clockNs = clockNs;
     }
 
-    void onSelfTests(final List<SelfTest> all) {
-        selfTests = List.copyOf(all);
+    /** Sets the planned time of each self-test, in execution order. */
+    void onSelfTests(final List<Duration> all) {
+        plannedTimes = List.copyOf(all);
     }
 
-    void onSelfTest(final int index) {
+    void onSelfTest(final int index, final String name, final String description) {
+        title = name + ": " + description;
         current = index;
         currentStartNs = clockNs.getAsLong();
         forks = 0;
@@ -52,15 +54,20 @@ public final class SelfTestProgress implements ProgressListener {
         lastFailure = null;
     }
 
+    /** Returns the last failure of the current fork series, or null. */
+    @Nullable
+    String lastFailure() {
+        return lastFailure;
+    }
+
     /** Returns the estimated time of the unfinished self-tests. */
     Duration remainingTime() {
         Duration remaining = Duration.ZERO;
-        for (int i = current; i < selfTests.size(); i++) {
-            remaining = remaining.plus(selfTests.get(i).plannedTime());
+        for (int i = current; i < plannedTimes.size(); i++) {
+            remaining = remaining.plus(plannedTimes.get(i));
         }
         final Duration elapsed = Duration.ofNanos(clockNs.getAsLong() - currentStartNs);
-        final Duration planned =
-                selfTests.isEmpty() ? Duration.ZERO : selfTests.get(current).plannedTime();
+        final Duration planned = plannedTimes.isEmpty() ? Duration.ZERO : plannedTimes.get(current);
         return remaining.minus(elapsed.compareTo(planned) < 0 ? elapsed : planned);
     }
 
@@ -108,18 +115,16 @@ public final class SelfTestProgress implements ProgressListener {
     }
 
     private void show(final String detail, final boolean isNewSelfTest) {
-        if (selfTests.isEmpty() || !(isNewSelfTest || terminal.isInteractive())) {
+        if (plannedTimes.isEmpty() || !(isNewSelfTest || terminal.isInteractive())) {
             return;
         }
-        final SelfTest selfTest = selfTests.get(current);
         final String line = String.format(
                 Locale.ROOT,
-                "[%d/%d, %s left] %s: %s%s",
+                "[%d/%d, %s left] %s%s",
                 current + 1,
-                selfTests.size(),
+                plannedTimes.size(),
                 format(remainingTime()),
-                selfTest.name(),
-                selfTest.description(),
+                title,
                 detail.isEmpty() ? "" : " (" + detail + ')');
         erase();
         terminal.out().print(terminal.truncate(line));

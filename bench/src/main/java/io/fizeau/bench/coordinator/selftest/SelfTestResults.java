@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.selftest;
 
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
@@ -31,10 +31,10 @@ record SelfTestResults(Run run) {
     }
 
     /** Returns whether any open-loop row reports a latency. */
-    public boolean reportsLatency() {
+    boolean reportsLatency() {
         return run.rows().stream()
                 .filter(OpenLoopMetrics::isOpenLoop)
                 .anyMatch(row -> Stream.of(Metrics.P50, Metrics.P99, Metrics.P999, Metrics.MAX)
-                        .anyMatch(metric -> MetricValue.of(row, metric).isPresent()));
+                        .anyMatch(metric -> RowMetrics.value(row, metric).isPresent()));
     }
 }

@@ -13,9 +13,9 @@ import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.coordinator.runner.GracefulShutdown;
 import io.fizeau.bench.coordinator.runner.RoundRunner;
-import io.fizeau.bench.coordinator.runner.RunLink;
 import io.fizeau.bench.coordinator.runner.RunMetadata;
 import io.fizeau.bench.coordinator.runner.RunOutcome;
+import io.fizeau.bench.coordinator.runner.UnimpairedRunLink;
 import io.fizeau.core.error.NextStep;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -111,7 +111,8 @@ public final class SelfTestRunner {
         final RunFolder folder = RunFolder.create(runs, Instant.now(), label);
         folders.add(folder.path());
         progress.onForks(plan.forkCount());
-        final RunOutcome outcome = new RoundRunner(plan, Profile.QUICK, jmh, RunLink.NONE, progress, shutdown)
+        final RunOutcome outcome = new RoundRunner(
+                        plan, Profile.QUICK, jmh, UnimpairedRunLink.LOOPBACK, progress, shutdown)
                 .run(
                         folder,
                         metadataFactory.apply(label, transports),
@@ -130,7 +131,7 @@ public final class SelfTestRunner {
             if (forks.getOrDefault(row, List.of()).size() < row.rounds()) {
                 throw new TransportException(
                         NextStep.FAIL_RUN,
-                        "a fork failed: " + Objects.requireNonNullElse(progress.lastFailure, "its result is missing")
+                        "a fork failed: " + Objects.requireNonNullElse(progress.lastFailure(), "its result is missing")
                                 + "; JMH's output is in " + folder.jmhLog());
             }
         }

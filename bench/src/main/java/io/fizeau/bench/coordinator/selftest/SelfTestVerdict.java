@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.selftest;
 
-/** The verdict on one expectation. */
+/** The verdict on one expectation of a self-test. */
 public enum SelfTestVerdict {
     /** The measurement is within the tolerance. */
     OK,

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.sweep;
 
 /**
- * The evaluation of one probe.
+ * The evaluation of one sweep probe.
  *
  * @param outcome whether the rate was sustained.
  * @param reason a short reason for a failed or inconclusive probe; empty for a pass.

@@ -8,14 +8,14 @@ import java.util.Map;
  * Reads the bytes transmitted per network device in this process's network namespace from {@code /proc/net/dev}. On
  * a single-device link, the count covers both directions, including IP and transport headers and ACKs.
  */
-public final class NetworkDeviceCounters {
+final class NetworkDeviceCounters {
     static final String DEVICES = "/proc/net/dev";
     private static final int TX_BYTES_FIELD = 8;
 
     private NetworkDeviceCounters() {}
 
     /** Returns the transmitted bytes by device name, or the reason why they are unavailable. */
-    public static CounterSet sentBytes(final HostFiles files) {
+    static CounterSet sentBytes(final HostFiles files) {
         final String text = files.text(DEVICES);
         if (!HostFiles.isKnown(text)) {
             return CounterSet.unavailable(text);

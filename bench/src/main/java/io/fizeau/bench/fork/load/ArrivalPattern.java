@@ -1,6 +1,6 @@
 package io.fizeau.bench.fork.load;
 
-/** The distribution of the send intervals. */
+/** The distribution of an open loop's send intervals. */
 public enum ArrivalPattern {
     /** Equal intervals. */
     CONSTANT,

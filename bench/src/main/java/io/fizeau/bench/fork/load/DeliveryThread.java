@@ -1,6 +1,6 @@
 package io.fizeau.bench.fork.load;
 
-/** The thread that delivers messages once the connection is open. */
+/** The thread that delivers messages once a load generator's connection is open. */
 public enum DeliveryThread {
     /** The load generator's thread, or the transport's internal threads. */
     LOOP,

@@ -1,9 +1,9 @@
 package io.fizeau.bench.fork.timeline;
 
 /**
- * One traced message.
+ * A message in one direction of a traced connection.
  *
- * @param index its position in this direction, from 0.
+ * @param index its position in that direction, from 0.
  * @param acceptedNs when the transport accepted it.
  * @param firstSegment the first segment that carries part of it.
  * @param lastSegment the last such segment.

@@ -34,7 +34,6 @@ public final class LoadBalancingLoop implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_UNFLUSHED_REQUESTS = 16;
     private static final String NAME = "balancing";
-    static final int MAX_SERVERS = 1_000;
 
     private final LoadBalancingSettings settings;
     private final ServerPool servers;

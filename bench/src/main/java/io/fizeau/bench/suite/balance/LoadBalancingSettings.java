@@ -25,10 +25,12 @@ public record LoadBalancingSettings(
         double load,
         int messageBytes,
         long seed) {
+    private static final int MAX_SERVERS = 1_000;
+
     /** Validates the settings and copies the list. */
     public LoadBalancingSettings {
         slowdowns = List.copyOf(slowdowns);
-        TransportException.requireWithin("servers", slowdowns.size(), 1, LoadBalancingLoop.MAX_SERVERS);
+        TransportException.requireWithin("servers", slowdowns.size(), 1, MAX_SERVERS);
         BalancingPolicies.newSelectors(policy, clients, seed);
         if (!(load > 0 && load < 1)) {
             throw TransportException.badRequest("load=" + load + " has no steady state: the queues grow without bound;"

@@ -6,8 +6,6 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.protocol.DataHeaderFlyweight;
-import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
@@ -28,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * client, an inbound and an outbound stream. Only the SHARED driver for IPC has its own thread. Not thread-safe.
  */
 final class AeronBaselineEndpoint implements AutoCloseable {
-    private static final int MTU_BYTES = 1408;
-    private static final int IPC_MTU_BYTES = 65_504;
     private static final int TERM_BYTES = 1 << 20;
 
     /**
@@ -80,11 +76,6 @@ final class AeronBaselineEndpoint implements AutoCloseable {
         this.subscription = aeron.addSubscription(
                 isUdp ? UDP_CHANNEL_PREFIX + HostPort.loopback().text() : IPC_CHANNEL,
                 isServer ? TO_SERVER_STREAM_ID : TO_CLIENT_STREAM_ID);
-    }
-
-    /** Returns the max length of an unfragmented message. The loops do not reassemble fragments. */
-    static int maxPayloadBytes(final BaselineType loop, final boolean isOneWay) {
-        return mtuBytes(loop, isOneWay) - DataHeaderFlyweight.HEADER_LENGTH;
     }
 
     /** Creates the server's endpoint. The factory creates the driver's thread, if it has one. */
@@ -169,7 +160,7 @@ final class AeronBaselineEndpoint implements AutoCloseable {
     }
 
     private static MediaDriver.Context driverContext(final BaselineSettings settings, final ThreadFactory threads) {
-        final int mtuBytes = mtuBytes(settings.type(), settings.isOneWay());
+        final int mtuBytes = settings.type().mtuBytes(settings.isOneWay());
         // The IPC driver is not on the data path, but in throughput runs it must advance the publication limit
         // promptly.
         final IdleMode idle = settings.isOneWay() ? IdleMode.YIELD : IdleMode.BACKOFF;
@@ -191,12 +182,5 @@ final class AeronBaselineEndpoint implements AutoCloseable {
                 .clientLivenessTimeoutNs(LIVENESS_TIMEOUT_NS)
                 .publicationUnblockTimeoutNs(2 * LIVENESS_TIMEOUT_NS)
                 .publicationLingerTimeoutNs(LINGER_NS);
-    }
-
-    private static int mtuBytes(final BaselineType loop, final boolean isOneWay) {
-        if (loop == BaselineType.AERON_IPC) {
-            return IPC_MTU_BYTES;
-        }
-        return isOneWay ? TrialTransport.LOOPBACK_BATCH_BYTES : MTU_BYTES;
     }
 }

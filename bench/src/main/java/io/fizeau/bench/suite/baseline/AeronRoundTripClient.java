@@ -4,7 +4,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The client side. */
+/** The client of the round-trip baseline over two Aeron streams. It offers, then busy-polls. Not thread-safe. */
 final class AeronRoundTripClient extends BaselineClient implements RoundTripClient {
     private final AeronBaselineStreams streams;
     private final UnsafeBuffer message;

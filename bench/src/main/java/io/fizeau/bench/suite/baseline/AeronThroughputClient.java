@@ -5,8 +5,11 @@ import io.fizeau.bench.fork.load.RandomMessage;
 import io.fizeau.core.message.BenchmarkFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The client side. */
+/** The client of the throughput baseline over Aeron. It offers one burst per driver duty cycle. Not thread-safe. */
 final class AeronThroughputClient extends BaselineClient implements ThroughputClient {
+    private static final int OFFERS_PER_DUTY_CYCLE = 64;
+    private static final int POLL_LIMIT = 256;
+
     private final AeronBaselineStreams streams;
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
@@ -27,7 +30,7 @@ final class AeronThroughputClient extends BaselineClient implements ThroughputCl
         this.randomMessage = new RandomMessage(messageBytes, BenchmarkFrame.HEADER_BYTES);
         this.message = randomMessage.buffer();
         this.window = settings.window();
-        this.burst = settings.burst(AeronThroughputBaseline.OFFERS_PER_DUTY_CYCLE);
+        this.burst = settings.burst(OFFERS_PER_DUTY_CYCLE);
         this.onCredit = (buffer, offset, length, header) -> acknowledged = BenchmarkFrame.sequence(buffer, offset);
     }
 
@@ -37,7 +40,7 @@ final class AeronThroughputClient extends BaselineClient implements ThroughputCl
         while (acknowledged < target) {
             final boolean isSending = sent + burst <= acknowledged + window && offer();
             streams.doWork();
-            if (streams.image.poll(onCredit, AeronThroughputBaseline.POLL_LIMIT) == 0 && !isSending) {
+            if (streams.image.poll(onCredit, POLL_LIMIT) == 0 && !isSending) {
                 timeout.idle(acknowledged);
             }
         }
@@ -48,7 +51,7 @@ final class AeronThroughputClient extends BaselineClient implements ThroughputCl
     public void drain() {
         while (acknowledged < sent) {
             streams.doWork();
-            if (streams.image.poll(onCredit, AeronThroughputBaseline.POLL_LIMIT) == 0) {
+            if (streams.image.poll(onCredit, POLL_LIMIT) == 0) {
                 timeout.idle(acknowledged);
             }
         }

@@ -5,8 +5,16 @@ import io.fizeau.core.message.BenchmarkFrame;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The server side, which counts and acknowledges messages. */
+/**
+ * The server of the throughput baseline over Aeron. It counts messages and sends credits: header-only messages whose
+ * sequence field is the number of messages received. Confined to the serving thread.
+ */
 final class AeronThroughputServer {
+    private static final int POLL_LIMIT = 256;
+
+    /** After this many empty polls, the sender is presumably blocked, so the server acknowledges a partial batch. */
+    private static final int MAX_IDLE_POLLS = 1 << 12;
+
     private final AeronBaselineStreams streams;
     private final BaselineServerContext context;
     private final int creditInterval;
@@ -27,13 +35,13 @@ final class AeronThroughputServer {
     void receive() {
         int idlePolls = 0;
         while (context.isRunning()) {
-            if (streams.image.poll(onMessage, AeronThroughputBaseline.POLL_LIMIT) > 0) {
+            if (streams.image.poll(onMessage, POLL_LIMIT) > 0) {
                 idlePolls = 0;
             } else {
                 idlePolls++;
                 Thread.onSpinWait();
             }
-            final long creditThreshold = idlePolls > AeronThroughputBaseline.MAX_IDLE_POLLS ? 1 : creditInterval;
+            final long creditThreshold = idlePolls > MAX_IDLE_POLLS ? 1 : creditInterval;
             if (received - credited >= creditThreshold) {
                 sendCredit();
             }

@@ -84,8 +84,8 @@ public final class BaselineServer implements BenchmarkServer {
 
     @Override
     public Optional<ServerStatistics> statistics() {
-        return Optional.of(
-                new ServerStatistics(context.messages.get(), 0, 0, 0, threads.cpuNs(), threads.allocatedBytes(), 0, 0));
+        return Optional.of(new ServerStatistics(
+                context.receivedCount(), 0, 0, 0, threads.cpuNs(), threads.allocatedBytes(), 0, 0));
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class BaselineServer implements BenchmarkServer {
 
     @Override
     public void close() {
-        context.isRunning = false;
+        context.stop();
         try {
             thread.join(STOP_TIMEOUT_MS);
         } catch (final InterruptedException e) {
@@ -125,16 +125,14 @@ public final class BaselineServer implements BenchmarkServer {
             return switch (settings.type()) {
                 case TCP_BLOCKING -> new TcpBlockingEchoServer(settings);
                 case TCP_NIO ->
-                    settings.isOneWay()
-                            ? TcpNioThroughputBaseline.server(settings)
-                            : TcpNioRoundTripBaseline.server(settings);
+                    settings.isOneWay() ? TcpNioThroughputServer.listen(settings) : TcpNioEchoServer.listen(settings);
                 case AERON_UDP, AERON_IPC ->
                     new AeronBaselineServerLoop(
                             AeronBaselineEndpoint.ofServer(settings, threads), client, (streams, context) -> {
                                 if (settings.isOneWay()) {
                                     new AeronThroughputServer(settings, streams, context).receive();
                                 } else {
-                                    AeronRoundTripBaseline.echo(settings.messageBytes(), streams, context);
+                                    AeronEchoServer.echo(settings.messageBytes(), streams, context);
                                 }
                             });
                 case INPROC ->

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The state shared between the serving thread and its owner. Thread-safe. */
 final class BaselineServerContext {
-    final AtomicLong messages = new AtomicLong(); // last published by the serving thread
-    volatile boolean isRunning = true;
+    private final AtomicLong messages = new AtomicLong(); // last published by the serving thread
+    private volatile boolean isRunning = true; // cleared by the owner
 
     boolean isRunning() {
         return isRunning;
@@ -14,5 +14,13 @@ final class BaselineServerContext {
     /** Publishes the count from the serving thread. Needs no full fence because no reader waits on it. */
     void setReceivedCount(final long count) {
         messages.lazySet(count);
+    }
+
+    long receivedCount() {
+        return messages.get();
+    }
+
+    void stop() {
+        isRunning = false;
     }
 }

@@ -26,9 +26,8 @@ record BaselineSettings(BaselineType type, boolean isOneWay, SendMode sendMode, 
     private static final int CREDITS_PER_WINDOW = 4;
 
     BaselineSettings {
-        final int maxBytes = type.isAeron()
-                ? Math.min(MAX_MESSAGE_BYTES, AeronBaselineEndpoint.maxPayloadBytes(type, isOneWay))
-                : MAX_MESSAGE_BYTES;
+        final int maxBytes =
+                type.isAeron() ? Math.min(MAX_MESSAGE_BYTES, type.maxPayloadBytes(isOneWay)) : MAX_MESSAGE_BYTES;
         if (messageBytes < BenchmarkFrame.HEADER_BYTES || messageBytes > maxBytes) {
             throw TransportException.badRequest("messageBytes=" + messageBytes + " must be from "
                     + BenchmarkFrame.HEADER_BYTES + " (the header) to " + maxBytes + " for the hand-written loop "

@@ -37,7 +37,7 @@ public final class BaselineTrial implements AutoCloseable {
     private final BaselineSettings settings;
     private final CpuSet allowedCpus = CpuAffinity.allowed();
     private final @Nullable AeronBaselineEndpoint udpEndpoint;
-    private final RingEchoServer ringServer;
+    private final @Nullable RingEchoServer ringServer;
     private final BenchmarkServer server;
     private @Nullable AutoCloseable clientLoop;
     private @Nullable ServerStatistics startStatistics;

@@ -1,5 +1,7 @@
 package io.fizeau.bench.suite.baseline;
 
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.core.error.TransportException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -17,6 +19,9 @@ public enum BaselineType {
     AERON_IPC,
     /** Two ring buffers between threads of this JVM: the lower bound for all others. Round trips only. */
     INPROC;
+
+    private static final int MTU_BYTES = 1408;
+    private static final int IPC_MTU_BYTES = 65_504;
 
     /** Returns the parameter value, which is the transport's name. */
     public String label() {
@@ -38,5 +43,18 @@ public enum BaselineType {
 
     boolean isAeron() {
         return this == AERON_UDP || this == AERON_IPC;
+    }
+
+    /** Returns the MTU of an Aeron baseline. */
+    int mtuBytes(final boolean isOneWay) {
+        if (this == AERON_IPC) {
+            return IPC_MTU_BYTES;
+        }
+        return isOneWay ? TrialTransport.LOOPBACK_BATCH_BYTES : MTU_BYTES;
+    }
+
+    /** Returns the max length of an unfragmented Aeron message. The baselines do not reassemble fragments. */
+    int maxPayloadBytes(final boolean isOneWay) {
+        return mtuBytes(isOneWay) - DataHeaderFlyweight.HEADER_LENGTH;
     }
 }

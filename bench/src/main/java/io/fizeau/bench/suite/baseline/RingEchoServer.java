@@ -2,11 +2,20 @@ package io.fizeau.bench.suite.baseline;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RecordDescriptor;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
-/** The server side. */
+/** The server of the round-trip baseline over two ring buffers. It creates both rings, and busy-polls. */
 final class RingEchoServer implements BaselineServerLoop {
+    static final int MESSAGE_TYPE = 1;
+
+    private static final int MIN_RING_BYTES = 64 << 10;
     private static final int READ_LIMIT = 16;
 
     final RingBuffer in;
@@ -15,8 +24,8 @@ final class RingEchoServer implements BaselineServerLoop {
     private long nextSequence;
 
     RingEchoServer(final BaselineSettings settings) {
-        this.in = RingRoundTripBaseline.newRing(settings.messageBytes());
-        this.out = RingRoundTripBaseline.newRing(settings.messageBytes());
+        this.in = newRing(settings.messageBytes());
+        this.out = newRing(settings.messageBytes());
         this.frames = new BaselineFrames(settings.messageBytes());
     }
 
@@ -29,7 +38,7 @@ final class RingEchoServer implements BaselineServerLoop {
     public void serve(final BaselineServerContext context) {
         final MessageHandler onMessage = (type, buffer, offset, length) -> {
             frames.validate(buffer, offset, length, nextSequence);
-            while (!out.write(RingRoundTripBaseline.MESSAGE_TYPE, buffer, offset, length) && context.isRunning()) {
+            while (!out.write(MESSAGE_TYPE, buffer, offset, length) && context.isRunning()) {
                 Thread.onSpinWait();
             }
             context.setReceivedCount(++nextSequence);
@@ -44,5 +53,14 @@ final class RingEchoServer implements BaselineServerLoop {
     @Override
     public void close() {
         // The rings are garbage-collected.
+    }
+
+    private static RingBuffer newRing(final int messageBytes) {
+        // The max message length is an eighth of the ring's capacity.
+        final int bytes = Math.max(
+                MIN_RING_BYTES,
+                BitUtil.findNextPositivePowerOfTwo(Byte.SIZE * (messageBytes + RecordDescriptor.HEADER_LENGTH)));
+        return new OneToOneRingBuffer(
+                new UnsafeBuffer(ByteBuffer.allocateDirect(bytes + RingBufferDescriptor.TRAILER_LENGTH)));
     }
 }

@@ -5,7 +5,7 @@ import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
-/** The client side. */
+/** The client of the round-trip baseline over two ring buffers. It writes, then busy-polls. Not thread-safe. */
 final class RingRoundTripClient extends BaselineClient implements RoundTripClient {
     private final RingBuffer out;
     private final RingBuffer in;
@@ -26,7 +26,7 @@ final class RingRoundTripClient extends BaselineClient implements RoundTripClien
     public long roundTrip() {
         final long sequence = nextSequence++;
         frames.write(message, 0, sequence);
-        while (!out.write(RingRoundTripBaseline.MESSAGE_TYPE, message, 0, messageBytes)) {
+        while (!out.write(RingEchoServer.MESSAGE_TYPE, message, 0, messageBytes)) {
             timeout.idle(sequence);
         }
         while (in.read(onResponse, 1) == 0) {

@@ -13,8 +13,10 @@ import java.nio.ByteOrder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The server side. */
+/** The server of the round-trip baseline over blocking socket streams. */
 final class TcpBlockingEchoServer implements BaselineServerLoop {
+    private static final int ACCEPT_TIMEOUT_MS = 200;
+
     private final BaselineSettings settings;
     private final ServerSocket serverSocket;
 
@@ -22,7 +24,7 @@ final class TcpBlockingEchoServer implements BaselineServerLoop {
         this.settings = settings;
         this.serverSocket = new ServerSocket();
         serverSocket.bind(HostPort.loopback().resolve());
-        serverSocket.setSoTimeout(TcpBlockingRoundTripBaseline.ACCEPT_TIMEOUT_MS);
+        serverSocket.setSoTimeout(ACCEPT_TIMEOUT_MS);
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The client side. */
+/** The client of the round-trip baseline over blocking socket streams. Not thread-safe. */
 final class TcpBlockingRoundTripClient extends BaselineClient implements RoundTripClient {
     private final InputStream in;
     private final OutputStream out;

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The client side. */
+/** The client of the round-trip baseline over a socket channel. It writes, then busy-polls. Not thread-safe. */
 final class TcpNioRoundTripClient extends BaselineClient implements RoundTripClient {
     private final SocketChannel channel;
     private final ByteBuffer frame;

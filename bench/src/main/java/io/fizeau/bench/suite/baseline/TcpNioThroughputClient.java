@@ -10,8 +10,10 @@ import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The client side. */
+/** The client of the throughput baseline over a socket channel. It writes frames singly or in batches. */
 final class TcpNioThroughputClient extends BaselineClient implements ThroughputClient {
+    private static final int MAX_CREDITS_PER_READ = 64;
+
     private final SocketChannel channel;
     private final int window;
     private final int burst;
@@ -19,8 +21,8 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
     private final UnsafeBuffer message;
     private final ByteBuffer batch;
     private final UnsafeBuffer batchView;
-    private final ByteBuffer credits = ByteBuffer.allocateDirect(
-            TcpNioThroughputBaseline.MAX_CREDITS_PER_READ * TcpNioThroughputBaseline.CREDIT_BYTES);
+    private final ByteBuffer credits =
+            ByteBuffer.allocateDirect(MAX_CREDITS_PER_READ * TcpNioThroughputServer.CREDIT_BYTES);
     private final UnsafeBuffer creditsView = new UnsafeBuffer(credits);
     private long sent;
     private long acknowledged;
@@ -99,12 +101,11 @@ final class TcpNioThroughputClient extends BaselineClient implements ThroughputC
             timeout.idle(acknowledged);
             return;
         }
-        final int completeCredits = credits.position() / TcpNioThroughputBaseline.CREDIT_BYTES;
+        final int completeCredits = credits.position() / TcpNioThroughputServer.CREDIT_BYTES;
         if (completeCredits > 0) {
-            final int last =
-                    (completeCredits - 1) * TcpNioThroughputBaseline.CREDIT_BYTES + BaselineFrames.PREFIX_BYTES;
+            final int last = (completeCredits - 1) * TcpNioThroughputServer.CREDIT_BYTES + BaselineFrames.PREFIX_BYTES;
             acknowledged = BenchmarkFrame.sequence(creditsView, last);
-            credits.flip().position(completeCredits * TcpNioThroughputBaseline.CREDIT_BYTES);
+            credits.flip().position(completeCredits * TcpNioThroughputServer.CREDIT_BYTES);
             credits.compact();
         }
     }

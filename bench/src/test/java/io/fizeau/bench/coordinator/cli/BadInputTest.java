@@ -46,7 +46,7 @@ class BadInputTest {
                 "run --nonsense                                       | --nonsense",
                 "run --transport tcp-nio                              | --transports",
                 "run --suites TinyBenchmark --transports nope         | nope",
-                "run --suites TinyBenchmark --transports Nope!        | names are lower-case letters",
+                "run --suites TinyBenchmark --transports Nope!        | use lower-case letters",
                 "run --suites nope                                    | roundtrip",
                 "run --rounds 0                                       | --rounds 0",
                 "run --rounds many                                    | many",
@@ -59,9 +59,9 @@ class BadInputTest {
                 "run -- -t 2                                          | one loop",
                 "run --suites TinyBenchmark --transports tcp-nio -- -prof nope           | -prof nope cannot be used here",
                 "run --suites TinyBenchmark --transports tcp-nio -- -jvmArgs -XX:+Nope   | 'Nope'",
-                "run --suites TinyBenchmark --transports tcp-nio --out /dev/null/runs    | /dev/null is no directory",
-                "sweep --transports tcp-nio --out /dev/null/runs                         | /dev/null is no directory",
-                "doctor --self-test --out /dev/null/runs                                 | /dev/null is no directory",
+                "run --suites TinyBenchmark --transports tcp-nio --out /dev/null/runs    | /dev/null is not a directory",
+                "sweep --transports tcp-nio --out /dev/null/runs                         | /dev/null is not a directory",
+                "doctor --self-test --out /dev/null/runs                                 | /dev/null is not a directory",
                 "run --suites TinyBenchmark -- -p nope=1               | nope",
                 "run --impair loss=200%                               | loss",
                 "run --impair delay=-1ms                              | delay",
@@ -81,7 +81,7 @@ class BadInputTest {
                 "run --suites openloop --transports tcp-nio -- -p service=slow:1ms  | service=slow:1ms",
                 "run --suites openloop --transports tcp-nio -- -p clientThreads=2   | clientThreads=2",
                 "run --suites openloop --transports tcp-nio -- -p connections=0     | connections=0",
-                "run --suites roundtrip --transports tcp-nio -- -p clientCpu=99999 | clientCpu=99999 is not among the processors",
+                "run --suites roundtrip --transports tcp-nio -- -p clientCpu=99999 | clientCpu=99999 is not among the CPUs",
                 "run --suites throughput --transports tcp-nio -- -p sends=some      | sends=some",
                 "run --suites connections --transports tcp-nio -- -p receivers=20001 | receivers=20001",
                 "run --suites connections --transports tcp-nio -- -p inFlight=0      | inFlight=0",
@@ -96,9 +96,9 @@ class BadInputTest {
                 "run --against self --time-limit soon                 | --time-limit soon",
                 "run --precision 3% --rounds 9                        | cannot be combined with --rounds",
                 "run --precision 3% --transports tcp-nio              | needs something to compare",
-                "run --against none.jar                               | none.jar is not there",
+                "run --against none.jar                               | none.jar was not found",
                 "run --against self --transports tcp-nio --server 127.0.0.1:4000 | serves one transport",
-                "run --against main                                   | no git working tree",
+                "run --against main                                   | not a git working tree",
                 "sweep --slo p99                                      | p99=100us",
                 "sweep --slo p98=1ms                                  | p99.99",
                 "sweep --slo p99=0us                                  | --slo p99=0us",
@@ -150,7 +150,7 @@ class BadInputTest {
         byte[] bytes = Files.readAllBytes(complete);
         Path truncated = Files.write(home.resolve("half.jar"), Arrays.copyOf(bytes, bytes.length / 2));
 
-        assertRejected("is not a whole jar", "list", "--plugin", truncated.toString());
+        assertRejected("is not a valid jar", "list", "--plugin", truncated.toString());
     }
 
     @Test
@@ -179,7 +179,7 @@ class BadInputTest {
         PluginJar.agrona(directory.resolve("agrona-1.0.0.jar"), "1.0.0");
 
         assertRejected(
-                "brings Agrona 1.0.0, and all plug-ins share Agrona 2.", "list", "--plugin", directory.toString());
+                "bundles Agrona 1.0.0, but all plug-ins share Agrona 2.", "list", "--plugin", directory.toString());
     }
 
     @Test
@@ -194,7 +194,7 @@ class BadInputTest {
         Path text = Files.writeString(home.resolve("text.jar"), "text");
 
         assertRejected(
-                "is not a whole jar",
+                "is not a valid jar",
                 "run",
                 "--against",
                 text.toString(),

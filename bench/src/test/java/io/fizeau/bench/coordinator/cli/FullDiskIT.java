@@ -67,7 +67,7 @@ class FullDiskIT {
         try (FizeauProcess fizeau =
                 FizeauProcess.start(home, command -> inNamespace(RUN_ON_FULL_DISK, command), run())) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(4);
-            assertThat(fizeau.err()).contains("KiB left; free some space, or choose another place with --out");
+            assertThat(fizeau.err()).contains("KiB left; free some space, or choose another directory with --out");
         }
     }
 

@@ -46,7 +46,7 @@ class KeysIT {
                 "20ms",
                 "-r",
                 "20ms");
-        assertThat(run).containsOnlyOnce("Created keys for TLS and sealed layers in " + keys);
+        assertThat(run).containsOnlyOnce("Created keys for TLS and AEAD layers in " + keys);
         try (Stream<Path> files = Files.walk(keys)) {
             assertThat(files)
                     .hasSize(6)

@@ -95,7 +95,7 @@ class OptionEffectIT {
                 .getCommandSpec());
         assertThat(VALUES.keySet()).as("add a sample value for the new option").containsAll(keys.keySet());
         DryRun without = dryRun(command, base, keys);
-        assumeTrue(without.status() == 0 || !without.err().contains("no link can"), without.err());
+        assumeTrue(without.status() == 0 || !without.err().contains("no link supports"), without.err());
 
         for (String key : keys.keySet()) {
             Map<String, String> options = new HashMap<>(base);

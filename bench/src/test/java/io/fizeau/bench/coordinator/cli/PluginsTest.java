@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,16 +61,40 @@ class PluginsTest {
         // Refer to a class that neither the plug-in nor Fizeau has, as with a missing dependency.
         Path layer = jars.resolve(file(MarkLayer.class));
         byte[] bytes = Files.readAllBytes(layer);
-        String text = new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1);
+        String text = new String(bytes, ISO_8859_1);
         Files.write(
                 layer,
-                text.replace("PluginsTest$Library", "PluginsTest$Missing")
-                        .getBytes(java.nio.charset.StandardCharsets.ISO_8859_1));
+                text.replace("PluginsTest$Library", "PluginsTest$Missing").getBytes(ISO_8859_1));
 
         assertThatThrownBy(() -> load(jars).resolve("inproc+mark").open(CONTEXT))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("needs the class " + PluginsTest.class.getName() + "$Missing")
-                .hasMessageContaining("give --plugin a folder");
+                .hasMessageContaining("pass --plugin a directory");
+    }
+
+    @Test
+    void shouldAskForRebuildIfPluginUsesRemovedSpiType() throws IOException {
+        assertRebuildRequested(
+                "transport/NodeContext", "transport/GoneContext", "no io.fizeau.core.transport.GoneContext");
+    }
+
+    @Test
+    void shouldAskForRebuildIfPluginLacksSpiMethod() throws IOException {
+        assertRebuildRequested("description", "explanation", "does not implement description");
+    }
+
+    /** Imitates an earlier SPI by replacing a name in the class file with one of the same length. */
+    private void assertRebuildRequested(String name, String oldName, String detail) throws IOException {
+        Path jars = jars(MarkLayer.class, Library.class);
+        Path layer = jars.resolve(file(MarkLayer.class));
+        Files.writeString(layer, Files.readString(layer, ISO_8859_1).replace(name, oldName), ISO_8859_1);
+
+        assertThatThrownBy(() -> load(jars))
+                .isInstanceOf(TransportException.class)
+                .message()
+                .contains(detail)
+                .endsWith("rebuild it against this version of Fizeau")
+                .hasLineCount(1);
     }
 
     private static Transports load(Path classes) {

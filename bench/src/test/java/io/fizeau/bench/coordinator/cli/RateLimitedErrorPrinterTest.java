@@ -18,10 +18,10 @@ class RateLimitedErrorPrinterTest {
     void shouldPrintOneLinePerError() {
         final ServeCommand.RateLimitedErrorPrinter printer = new ServeCommand.RateLimitedErrorPrinter(
                 new PrintStream(printed, true, StandardCharsets.UTF_8), nowNs::get);
-        printer.onError(TransportException.badRequest("tcp-nio refused somebody"));
+        printer.onError(TransportException.badRequest("tcp-nio refused a peer"));
         printer.onError(new IllegalStateException("broken"));
         assertThat(printed.toString(StandardCharsets.UTF_8).lines())
-                .containsExactly("tcp-nio refused somebody", "java.lang.IllegalStateException: broken");
+                .containsExactly("tcp-nio refused a peer", "java.lang.IllegalStateException: broken");
     }
 
     @Test

@@ -141,7 +141,7 @@ class RunCommandIT {
             assertThat(fizeau.exitStatus()).isEqualTo(1);
 
             assertThat(json("manifest.json").get("forks").get(0).get("reason").asText())
-                    .startsWith("an iteration was ended at its time limit of 2 s: jmh.log in the run folder");
+                    .startsWith("an iteration was killed at its time limit of 2 s: jmh.log in the run folder");
         }
     }
 

@@ -6,7 +6,6 @@ import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.fork.timeline.TraceBuilder;
 import io.fizeau.results.cli.ExitStatus;
-import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.transports.datagram.session.DatagramTraceEvent;
 import io.fizeau.transports.datagram.trace.TraceFile;
@@ -97,7 +96,7 @@ class ShowTraceCommandTest {
     @Test
     void shouldReadAPackedRun() throws IOException {
         final Path folder = home.resolve("results/runs/mine");
-        PackedRun.write(RunFiles.open(folder), home.resolve("results/runs/sent.zip"));
+        RunFiles.open(folder).pack(home.resolve("results/runs/sent.zip"));
         assertThat(run("mine")).isZero();
         final String ofFolder = out();
         out.reset();
@@ -123,20 +122,20 @@ class ShowTraceCommandTest {
 
     @Test
     void shouldRejectInvalidInputWithOneLineError() throws IOException {
-        assertRejected("there is no such run folder", "nothing");
-        assertRejected("make the run with --trace", "untraced");
+        assertRejected("no such run folder", "nothing");
+        assertRejected("run with --trace", "untraced");
         assertRejected("0 to 11", "mine", "--message", "12");
         assertRejected("0 to 11", "mine", "--message", "-1");
         assertRejected("1 to 1", "mine", "--message", "1", "--connection", "2");
         assertRejected("no messages", "mine", "--message", "1", "--sender", "server");
-        assertRejected("nobody", "mine", "--sender", "nobody");
+        assertRejected("neither", "mine", "--sender", "neither");
 
         final Path second = home.resolve("results/runs/mine/traces/001");
         TraceFile.write(second, TraceBuilder.client().sent(0, 0).trace());
         assertRejected("choose one with --connection, 1 to 2", "mine", "--message", "1");
 
         final Path broken = Files.write(second.resolve("broken.trace"), new byte[100]);
-        assertRejected(broken.getFileName() + " is no trace", "mine");
+        assertRejected(broken.getFileName() + " is not a trace file", "mine");
     }
 
     @Test

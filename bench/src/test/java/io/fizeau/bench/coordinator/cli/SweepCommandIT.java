@@ -43,7 +43,7 @@ class SweepCommandIT {
             assertThat(bracket.get("params").has("rate")).isFalse();
             assertThat(json("jmh.json")).hasSize(1);
             // On a busy host, the reason may be schedule lag instead of the SLO.
-            assertThat(fizeau.out()).contains("the rate or max=1ns", "32 B at 2000/s ... fails: ", "Run folder: ");
+            assertThat(fizeau.out()).contains("the rate or max=1ns", "32 B at 2000/s ... fail: ", "Run folder: ");
         }
     }
 

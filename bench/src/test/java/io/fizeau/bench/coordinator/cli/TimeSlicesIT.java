@@ -76,6 +76,7 @@ class TimeSlicesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "KILL"})
+    @Tag("alone") // needs slices, which the load of other tests can disable
     void shouldLeaveNoProcessAndKeepFinishedRounds(String signal) throws Exception {
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=50")) {
             await().atMost(TIMEOUT).until(() -> fizeau.out().contains("round 2/50"));
@@ -90,6 +91,7 @@ class TimeSlicesIT {
     }
 
     @Test
+    @Tag("alone") // needs slices, which the load of other tests can disable
     void shouldRepeatAKilledForkWithoutSlices() throws Exception {
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=1")) {
             List<ProcessHandle> processes = awaitStoppedFork(fizeau);
@@ -105,6 +107,7 @@ class TimeSlicesIT {
     }
 
     @Test
+    @Tag("alone") // needs slices, which the load of other tests can disable
     void shouldDiscardTheForksThatASuspensionInterrupted() throws Exception {
         Instant resumed;
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=1")) {

@@ -58,7 +58,7 @@ class MultiHostIT {
 
             assertThat(run.awaitExit()).as(run.outputText()).isZero();
             Path folder = hosts.runFolder();
-            assertThat(run.outputText()).contains("Run folder: " + folder, "network   a TCP connect");
+            assertThat(run.outputText()).contains("Run folder: " + folder, "network   TCP connect");
             JsonNode manifest =
                     new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
             assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
@@ -320,7 +320,7 @@ class MultiHostIT {
                     .contains("rejected");
             assertThat(send(socket, "start SERVER\t1\ttcp-nio\t/jdk /x.jar \tSPIN\tnone"))
                     .contains("rejected");
-            assertThat(send(socket, "members 2000000000")).contains("limit");
+            assertThat(send(socket, "nodes 2000000000")).contains("limit");
             assertThat(send(socket, "reach aeron:ipc?dir=/home#1")).contains("rejected");
             assertThat(victim).doesNotExist();
             run.process().children().forEach(ProcessHandle::destroy);

@@ -47,6 +47,14 @@ class BuildCompatibilityTest {
     }
 
     @Test
+    void shouldRejectBuildWithEarlierSpiAndSuggestCompare() {
+        assertRejected(
+                () -> open(new FakeBuildJar().without("io/fizeau/core/transport/ThreadingSupport.class")),
+                "is too old to run together with this build (it has no io.fizeau.core.transport.ThreadingSupport):"
+                        + " run that build on its own, then use 'fizeau compare'");
+    }
+
+    @Test
     void shouldRejectBuildWithOtherJmhVersion() throws IOException {
         ExternalBuild build = open(
                 new FakeBuildJar().with("io/fizeau/bench/runfolder/build.properties", "version=0.0.9\njmh=1.40\n"));

@@ -21,6 +21,7 @@ final class FakeBuildJar {
 
     FakeBuildJar() throws IOException {
         entries.put(LIST, list());
+        entries.put("io/fizeau/core/transport/ThreadingSupport.class", "");
         for (String profiler : new String[] {"LatencyProfiler", "NoiseProfiler", "ServerProfiler"}) {
             entries.put("io/fizeau/bench/jmh/" + profiler + ".class", "");
         }

@@ -39,7 +39,7 @@ class ForkRunnerIT {
                 1);
         ForkLaunch build =
                 new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
-        try (ForkRunner runner = new ForkRunner(Profile.QUICK, jmh, folder, RunLink.NONE, build)) {
+        try (ForkRunner runner = new ForkRunner(Profile.QUICK, jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {
             runner.archiveClasses(row);
             assertThat(Files.readString(folder.jmhLog())).doesNotContain("TcpNioTransport source: shared");
             assertThat(folder.histograms())

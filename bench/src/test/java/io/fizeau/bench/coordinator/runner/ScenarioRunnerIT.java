@@ -26,10 +26,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("alone") // other tests can delay a resume enough to look like timer-driven work
 @Timeout(240)
 class ScenarioRunnerIT {
     @TempDir
@@ -90,7 +92,7 @@ class ScenarioRunnerIT {
                 Profile.QUICK,
                 jmh,
                 RunFolder.create(directory, Instant.now(), "short"),
-                RunLink.NONE,
+                UnimpairedRunLink.LOOPBACK,
                 ForkLaunch.ofThisProcess(jmh.jvm()))) {
             new ScenarioRunner(
                             plan,

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ExpectationTest {
     @ParameterizedTest
-    @CsvSource({"76.9, OFF", "77, OK", "80, OK", "83, OK", "83.1, OFF", "NaN, OFF", "Infinity, OFF"})
+    @CsvSource({"76.9, FAILED", "77, OK", "80, OK", "83, OK", "83.1, FAILED", "NaN, FAILED", "Infinity, FAILED"})
     void shouldApplyAbsoluteTolerance(final double measured, final SelfTestVerdict verdict) {
         final SelfTestOutcome outcome = Expectation.within(80, 3, "ms").evaluate("stall", "open p90", measured, "");
         assertThat(outcome.verdict()).isEqualTo(verdict);
@@ -17,7 +17,7 @@ class ExpectationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.42, OFF", "1.43, OK", "1.57, OK", "1.58, OFF"})
+    @CsvSource({"1.42, FAILED", "1.43, OK", "1.57, OK", "1.58, FAILED"})
     void shouldApplyRelativeTolerance(final double measured, final SelfTestVerdict verdict) {
         final SelfTestOutcome outcome = Expectation.withinPercent(1.5, 5, "ms").evaluate("e", "mean", measured, "");
         assertThat(outcome.verdict()).isEqualTo(verdict);
@@ -25,7 +25,7 @@ class ExpectationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.93, OFF", "1.95, OK", "2.05, OK", "2.12, OK", "2.15, OFF"})
+    @CsvSource({"1.93, FAILED", "1.95, OK", "2.05, OK", "2.12, OK", "2.15, FAILED"})
     void shouldApplyRelativeToleranceToBothBounds(final double measured, final SelfTestVerdict verdict) {
         final SelfTestOutcome outcome =
                 Expectation.betweenWithPercent(2.0, 2.08, 3, "ms").evaluate("e", "mean", measured, "");

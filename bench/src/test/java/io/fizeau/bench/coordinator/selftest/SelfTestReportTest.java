@@ -21,13 +21,13 @@ class SelfTestReportTest {
         assertThat(report.text()).isEqualTo("""
             experiment             expected  tolerance  measured  verdict
             stall       open p90   80 ms     +-3 ms     80.5 ms   OK
-                        open p99   188 ms    +-3 ms     250 ms    OFF
+                        open p99   188 ms    +-3 ms     250 ms    FAILED
             clock       loop in C                                 SKIPPED
 
-            OFF stall, open p99: why
+            FAILED stall, open p99: why
             SKIPPED clock, loop in C: no C compiler
             java: 17
-            1 OK, 1 OFF, 1 SKIPPED.
+            1 OK, 1 FAILED, 1 SKIPPED.
             """);
         assertThat(report.isOk()).isFalse();
     }
@@ -36,7 +36,7 @@ class SelfTestReportTest {
     void shouldMergeIdenticalNotes() {
         final SelfTestOutcome other = Expectation.within(198.8, 3, "ms").evaluate("stall", "open p99.9", 250, "why");
         assertThat(new SelfTestReport(Map.of(), List.of(FAILED, other)).text())
-                .contains("\nOFF stall, open p99; open p99.9: why\n")
+                .contains("\nFAILED stall, open p99; open p99.9: why\n")
                 .containsOnlyOnce("why");
     }
 
@@ -48,7 +48,7 @@ class SelfTestReportTest {
         assertThat(report.text())
                 .contains("UNDETERMINED stall, open p99: why; the host stopped the server")
                 .endsWith(
-                        "1 OK, 0 OFF, 1 UNDETERMINED, 0 SKIPPED. Undetermined results need a quieter machine: repeat each"
+                        "1 OK, 0 FAILED, 1 UNDETERMINED, 0 SKIPPED. Undetermined results need a quieter machine: repeat each"
                                 + " with --only NAME.\n");
     }
 
@@ -56,7 +56,7 @@ class SelfTestReportTest {
     void shouldPassWithoutFailedOutcome() {
         final SelfTestReport report = new SelfTestReport(Map.of(), List.of(PASSED, SKIPPED));
         assertThat(report.isOk()).isTrue();
-        assertThat(report.text()).endsWith("The self-test passed: 1 OK, 0 OFF, 1 SKIPPED.\n");
+        assertThat(report.text()).endsWith("The self-test passed: 1 OK, 0 FAILED, 1 SKIPPED.\n");
     }
 
     @Test

@@ -203,7 +203,7 @@ class MessageTimelineTest {
         assertThat(direction.latencyNs(direction.messages().get(0))).isEmpty();
         assertThat(direction.droppedDatagrams()).isZero();
         assertThat(new TracedConnection("", Optional.of(client.trace()), Optional.of(server.trace())).warnings())
-                .anyMatch(warning -> warning.contains("carry no numbers"));
+                .anyMatch(warning -> warning.contains("have no sequence numbers"));
     }
 
     @Test

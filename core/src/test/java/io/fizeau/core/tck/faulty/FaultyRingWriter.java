@@ -9,13 +9,16 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 
 /** The producer side of a ring buffer, which injects the send faults. Used by the sending thread. */
 final class FaultyRingWriter {
+    /** The max message length, which is one eighth of the ring buffer's capacity. */
+    static final int MAX_MESSAGE_BYTES = 8 << 10;
+
     private static final int MESSAGE_TYPE_ID = 1;
     private static final int FAULT_INTERVAL = 97;
 
     private final OneToOneRingBuffer ring;
     private final Fault fault;
     private final SendMode sendMode;
-    private final UnsafeBuffer copy = new UnsafeBuffer(new byte[2 * MemoryTransport.MAX_MESSAGE_BYTES]);
+    private final UnsafeBuffer copy = new UnsafeBuffer(new byte[2 * MAX_MESSAGE_BYTES]);
     private final Queue<byte[]> overflow = new ArrayDeque<>();
     private int copyBytes = -1;
     private long count;
@@ -91,7 +94,7 @@ final class FaultyRingWriter {
     private boolean putOrMerge(final DirectBuffer buffer, final int offset, final int length, final boolean holds) {
         if (copyBytes >= 0) {
             copy.putBytes(copyBytes, buffer, offset, length);
-            final boolean isWritten = put(copy, 0, Math.min(copyBytes + length, MemoryTransport.MAX_MESSAGE_BYTES));
+            final boolean isWritten = put(copy, 0, Math.min(copyBytes + length, MAX_MESSAGE_BYTES));
             copyBytes = isWritten ? -1 : copyBytes;
             return isWritten;
         }

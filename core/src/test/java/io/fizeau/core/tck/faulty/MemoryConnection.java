@@ -147,7 +147,7 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
 
     @Override
     public int maxMessageBytes() {
-        return MemoryTransport.MAX_MESSAGE_BYTES;
+        return FaultyRingWriter.MAX_MESSAGE_BYTES;
     }
 
     @Override
@@ -315,7 +315,7 @@ final class MemoryConnection implements Connection, ControlledMessageHandler {
         if (!isOpen) {
             return node.has(Fault.ACCEPT_BEFORE_OPEN) ? SendStatus.ACCEPTED : SendStatus.NOT_CONNECTED;
         }
-        if (length > MemoryTransport.MAX_MESSAGE_BYTES) {
+        if (length > FaultyRingWriter.MAX_MESSAGE_BYTES) {
             return node.has(Fault.ACCEPT_TOO_LONG) ? SendStatus.ACCEPTED : SendStatus.TOO_LONG;
         }
         return null;

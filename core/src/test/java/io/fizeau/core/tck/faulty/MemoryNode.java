@@ -212,7 +212,7 @@ final class MemoryNode implements Node {
     }
 
     private static OneToOneRingBuffer newRing() {
-        final int bytes = 8 * MemoryTransport.MAX_MESSAGE_BYTES + RingBufferDescriptor.TRAILER_LENGTH;
+        final int bytes = 8 * FaultyRingWriter.MAX_MESSAGE_BYTES + RingBufferDescriptor.TRAILER_LENGTH;
         return new OneToOneRingBuffer(new UnsafeBuffer(ByteBuffer.allocateDirect(bytes)));
     }
 }

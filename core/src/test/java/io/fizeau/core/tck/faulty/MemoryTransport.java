@@ -24,9 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * {@link io.fizeau.core.registry.Transports#of}.
  */
 public final class MemoryTransport implements Transport {
-    /** The max message length, which is one eighth of the ring buffer's capacity. */
-    static final int MAX_MESSAGE_BYTES = 8 << 10;
-
     private static final long LIVENESS_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Option<Boolean> WAITS = Option.flag("blocking", false, "whether send and poll block");
 
@@ -60,7 +57,7 @@ public final class MemoryTransport implements Transport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         final Guarantees nonBlocking = Guarantees.connected(
-                MAX_MESSAGE_BYTES,
+                FaultyRingWriter.MAX_MESSAGE_BYTES,
                 LIVENESS_NS,
                 Guarantee.RELIABLE,
                 Guarantee.ORDERED,

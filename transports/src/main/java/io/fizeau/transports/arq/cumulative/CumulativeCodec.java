@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes and validates datagram bodies. Each begins with a {@link AckHeader}; see {@link GoBackN} for the wire
- * format.
+ * Encodes and validates the datagram bodies of the cumulative-ACK protocols. Each begins with an {@link AckHeader}.
+ * See {@link GoBackN} for the wire format.
  */
 final class CumulativeCodec {
     static final byte DATA = DatagramHeaderCodec.MIN_PROTOCOL_TYPE;
@@ -17,6 +17,9 @@ final class CumulativeCodec {
     static final byte PROBE = DatagramHeaderCodec.MIN_PROTOCOL_TYPE + 2;
 
     static final int DATA_BYTES = 24;
+
+    /** The header overhead of a data datagram. */
+    static final int OVERHEAD_BYTES = DatagramHeaderCodec.HEADER_BYTES + DATA_BYTES;
 
     private static final int LENGTH_OFFSET = 14;
     static final int SEQUENCE_OFFSET = 16;
@@ -26,7 +29,7 @@ final class CumulativeCodec {
 
     /** Returns whether the datagram's length is consistent with its type and its length field. */
     static boolean isValid(final DirectBuffer buffer, final int offset, final int length, final int payloadBytes) {
-        final int bytes = length - CumulativeProtocol.OVERHEAD_BYTES;
+        final int bytes = length - OVERHEAD_BYTES;
         return switch (DatagramHeaderCodec.type(buffer, offset)) {
             case DATA ->
                 bytes > 0

@@ -13,8 +13,6 @@ import org.agrona.DirectBuffer;
  * One endpoint of a cumulative-ACK connection. Decodes datagrams and dispatches them to the sender and the receiver.
  */
 final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, CumulativeReceiver> {
-    static final int OVERHEAD_BYTES = DatagramHeaderCodec.HEADER_BYTES + CumulativeCodec.DATA_BYTES;
-
     private final int payloadBytes;
     private final int capacity;
     private final ArqCounters counters;
@@ -36,7 +34,7 @@ final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, Cumulat
     }
 
     private static int payloadBytes(final ProtocolEnvironment context) {
-        return context.settings().maxDatagramBytes() - OVERHEAD_BYTES;
+        return context.settings().maxDatagramBytes() - CumulativeCodec.OVERHEAD_BYTES;
     }
 
     @Override
@@ -68,7 +66,12 @@ final class CumulativeProtocol extends SegmentProtocol<CumulativeSender, Cumulat
             final int transmissionId =
                     buffer.getInt(bodyOffset + CumulativeCodec.TRANSMISSION_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             receiver.onSegment(
-                    sequence, transmissionId, buffer, offset + OVERHEAD_BYTES, length - OVERHEAD_BYTES, nowNs);
+                    sequence,
+                    transmissionId,
+                    buffer,
+                    offset + CumulativeCodec.OVERHEAD_BYTES,
+                    length - CumulativeCodec.OVERHEAD_BYTES,
+                    nowNs);
         } else if (DatagramHeaderCodec.type(buffer, offset) == CumulativeCodec.PROBE) {
             receiver.scheduleAck(nowNs);
         }

@@ -41,7 +41,7 @@ final class CumulativeSender extends SegmentSender {
             final int window,
             final CumulativeOptions options,
             final CumulativeReceiver receiver) {
-        super(context, CumulativeProtocol.OVERHEAD_BYTES, payloadBytes);
+        super(context, CumulativeCodec.OVERHEAD_BYTES, payloadBytes);
         final ProtocolSettings settings = context.settings();
         this.window = window;
         this.receiver = receiver;
@@ -107,7 +107,7 @@ final class CumulativeSender extends SegmentSender {
         final int flags = receiver.putAck(queue.memory().view(), bodyOffset);
         CumulativeCodec.putSegment(queue.memory().view(), bodyOffset, sequence, length, transmissionCount);
         if (!output.send(
-                CumulativeCodec.DATA, flags, queue.memory(), offset, CumulativeProtocol.OVERHEAD_BYTES + length)) {
+                CumulativeCodec.DATA, flags, queue.memory(), offset, CumulativeCodec.OVERHEAD_BYTES + length)) {
             return false;
         }
         receiver.onAckSent();

@@ -77,7 +77,7 @@ public final class GoBackNTransport extends DatagramTransport {
 
         @Override
         public int overheadBytes() {
-            return CumulativeProtocol.OVERHEAD_BYTES;
+            return CumulativeCodec.OVERHEAD_BYTES;
         }
 
         @Override

@@ -51,7 +51,7 @@ public final class StopAndWaitTransport extends DatagramTransport {
 
         @Override
         public int overheadBytes() {
-            return CumulativeProtocol.OVERHEAD_BYTES;
+            return CumulativeCodec.OVERHEAD_BYTES;
         }
 
         @Override

@@ -7,7 +7,7 @@ import io.fizeau.transports.datagram.session.ReliabilityProtocolFactory;
 /**
  * Forward error correction (FEC) with NAK fallback. Each block of k segments is followed by m repair datagrams, and any
  * k of the k + m recover the block ({@link BlockCode}). Up to m losses per block are thus recovered without a round
- * trip. Further losses are NAKed as in {@link io.fizeau.transports.arq.nak.NakBased}, whose wire format this protocol
+ * trip. Further losses are NAKed as in {@link NakTransport.NakBased}, whose wire format this protocol
  * extends. NORM (RFC 5740) combines the two in the same way.
  *
  * <p>The flags of DATA, type 16, carry the segment's index in its block, 0 to 31, in addition to the retransmission

@@ -18,6 +18,10 @@ final class NakCodec {
     static final byte HEARTBEAT = DatagramHeaderCodec.MIN_PROTOCOL_TYPE + 3;
 
     static final int DATA_BYTES = 6;
+
+    /** The header overhead of a data datagram. */
+    static final int OVERHEAD_BYTES = DatagramHeaderCodec.HEADER_BYTES + DATA_BYTES;
+
     static final int RANGE_BYTES = 8;
     static final int HEARTBEAT_BYTES = 8;
 

@@ -14,9 +14,6 @@ import org.agrona.DirectBuffer;
  * decoder.
  */
 final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
-    /** Header overhead of a data datagram. */
-    static final int OVERHEAD_BYTES = DatagramHeaderCodec.HEADER_BYTES + NakCodec.DATA_BYTES;
-
     /** The first datagram type reserved for FEC. */
     static final byte FIRST_FEC_TYPE = NakCodec.HEARTBEAT + 1;
 
@@ -28,7 +25,7 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
     /**
      * Creates an endpoint.
      *
-     * @param payloadBytes the max segment payload. Together with {@link #OVERHEAD_BYTES} it must fit in a datagram.
+     * @param payloadBytes the max segment payload. Together with {@link NakCodec#OVERHEAD_BYTES} it must fit in a datagram.
      */
     NakProtocol(
             final ProtocolEnvironment context,
@@ -58,8 +55,8 @@ final class NakProtocol extends SegmentProtocol<NakSender, NakReceiver> {
             case NakCodec.DATA -> {
                 final long sequence =
                         SequenceNumbers.read(buffer, bodyOffset + NakCodec.SEQUENCE_OFFSET, receiver.nextExpected());
-                final int payload = offset + OVERHEAD_BYTES;
-                final int bytes = length - OVERHEAD_BYTES;
+                final int payload = offset + NakCodec.OVERHEAD_BYTES;
+                final int bytes = length - NakCodec.OVERHEAD_BYTES;
                 if (receiver.onSegment(sequence, flags & NakCodec.RETRANSMISSION_MASK, buffer, payload, bytes, nowNs)) {
                     fec.onSegment(sequence, flags & NakCodec.FEC_MASK, buffer, payload, bytes, nowNs);
                 }

@@ -33,7 +33,7 @@ final class NakSender extends SegmentSender {
             final int payloadBytes,
             final NakOptions options,
             final FecSendHook fec) {
-        super(context, NakProtocol.OVERHEAD_BYTES, payloadBytes);
+        super(context, NakCodec.OVERHEAD_BYTES, payloadBytes);
         final ProtocolSettings settings = context.settings();
         this.fec = fec;
         this.window = settings.windowDatagrams();
@@ -137,11 +137,7 @@ final class NakSender extends SegmentSender {
             trace.record(nowNs, DatagramTraceEvent.SENT, -1, sequence, length);
             heartbeats.restart(nowNs);
             fec.onSent(
-                    sequence,
-                    queue.memory().view(),
-                    queue.offset(sequence) + NakProtocol.OVERHEAD_BYTES,
-                    length,
-                    nowNs);
+                    sequence, queue.memory().view(), queue.offset(sequence) + NakCodec.OVERHEAD_BYTES, length, nowNs);
             if (!sendRepairs(nowNs)) {
                 return false;
             }
@@ -154,11 +150,7 @@ final class NakSender extends SegmentSender {
         final int length = queue.length(sequence);
         NakCodec.putSegment(queue.memory().view(), offset + DatagramHeaderCodec.HEADER_BYTES, sequence, length);
         return output.send(
-                NakCodec.DATA,
-                flags | fec.flags(sequence),
-                queue.memory(),
-                offset,
-                NakProtocol.OVERHEAD_BYTES + length);
+                NakCodec.DATA, flags | fec.flags(sequence), queue.memory(), offset, NakCodec.OVERHEAD_BYTES + length);
     }
 
     @Override

@@ -89,12 +89,12 @@ public final class NakTransport extends DatagramTransport {
 
         @Override
         public int overheadBytes() {
-            return NakProtocol.OVERHEAD_BYTES;
+            return NakCodec.OVERHEAD_BYTES;
         }
 
         @Override
         public ReliabilityProtocol create(final ProtocolEnvironment context) {
-            final int payloadBytes = context.settings().maxDatagramBytes() - NakProtocol.OVERHEAD_BYTES;
+            final int payloadBytes = context.settings().maxDatagramBytes() - NakCodec.OVERHEAD_BYTES;
             final NakSender sender = new NakSender(context, payloadBytes, options, FecSendHook.NONE);
             final NakReceiver receiver = new NakReceiver(context, payloadBytes, options);
             return new NakProtocol(context, payloadBytes, sender, receiver, FecReceiveHook.NONE);

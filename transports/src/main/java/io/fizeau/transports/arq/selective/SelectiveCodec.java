@@ -2,7 +2,7 @@ package io.fizeau.transports.arq.selective;
 
 import io.fizeau.transports.datagram.session.DatagramHeaderCodec;
 
-/** Datagram types and field offsets, relative to the end of the common header. */
+/** The datagram types of selective repeat, and their field offsets relative to the end of the common header. */
 final class SelectiveCodec {
     static final byte DATA = DatagramHeaderCodec.MIN_PROTOCOL_TYPE;
     static final byte ACK = DATA + 1;

@@ -31,7 +31,7 @@ public final class SelectiveTransport extends DatagramTransport {
             "timer granularity (kGranularity of RFC 9002)");
 
     private static final Option<Integer> IN_FLIGHT = Option.integer(
-            "cwndDatagrams", 0, 0, 16_384, "max datagrams in flight with cc=fixed; 0 uses the window option");
+            "cwndDatagrams", 0, 0, 16_384, "max datagrams in flight with cc=fixed; 0 uses windowDatagrams");
 
     /** For the service loader. */
     public SelectiveTransport() {

@@ -1,6 +1,6 @@
 package io.fizeau.transports.datagram.trace;
 
-/** The side of a connection. */
+/** The side of a connection that recorded a trace. */
 public enum TraceRole {
     /** The side that connected. */
     CLIENT,

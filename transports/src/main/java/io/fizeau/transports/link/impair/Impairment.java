@@ -195,7 +195,7 @@ public record Impairment(
             final boolean isUp = prefixedName.startsWith(LinkDirection.TO_SERVER.prefix());
             final boolean isDown = prefixedName.startsWith(LinkDirection.TO_CLIENT.prefix());
             final String name = isUp || isDown ? prefixedName.substring(prefixedName.indexOf('.') + 1) : prefixedName;
-            if (!ImpairmentFormatter.PARAMETER_NAMES.contains(name)) {
+            if (!ImpairmentParameter.PARAMETER_NAMES.contains(name)) {
                 throw parameter.invalid("is an unknown parameter");
             }
             if (!isDown) {
@@ -226,7 +226,7 @@ public record Impairment(
 
         private static TransportException invalid(final String text, final String problem) {
             return TransportException.badRequest(
-                    "impairment '" + text + "' " + problem + ImpairmentFormatter.KNOWN_PARAMETERS_HINT);
+                    "impairment '" + text + "' " + problem + ImpairmentParameter.KNOWN_PARAMETERS_HINT);
         }
     }
 }

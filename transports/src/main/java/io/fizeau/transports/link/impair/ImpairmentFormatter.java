@@ -12,34 +12,13 @@ final class ImpairmentFormatter {
     static final String SEED = "seed";
     static final String PAIRS = "pairs";
 
-    /** The per-direction parameters in canonical order. */
-    static final List<String> PARAMETER_NAMES = List.of(
-            "loss",
-            "burst",
-            "gilbert",
-            "drops",
-            "blackout",
-            "delay",
-            "jitter",
-            "reorder",
-            "distance",
-            "hold",
-            "duplicate",
-            "corrupt",
-            "rate",
-            "queue");
-
-    /** The suffix of every parse error. */
-    static final String KNOWN_PARAMETERS_HINT = "; the parameters are " + String.join(", ", PARAMETER_NAMES)
-            + " (prefix up. or down. for one direction)" + ", pairs, seed, or none alone";
-
     private ImpairmentFormatter() {}
 
     static String format(final Impairment impairment) {
         final Map<String, String> up = parameters(impairment.toServer());
         final Map<String, String> down = parameters(impairment.toClient());
         final List<String> parts = new ArrayList<>();
-        for (final String name : PARAMETER_NAMES) {
+        for (final String name : ImpairmentParameter.PARAMETER_NAMES) {
             final String upValue = up.get(name);
             final String downValue = down.get(name);
             if (upValue != null && upValue.equals(downValue)) {

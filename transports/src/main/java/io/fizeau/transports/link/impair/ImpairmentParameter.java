@@ -2,6 +2,7 @@ package io.fizeau.transports.link.impair;
 
 import io.fizeau.core.error.TransportException;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
@@ -9,6 +10,27 @@ import java.util.regex.Pattern;
 
 /** A name=value parameter of the text form, with parsers and formatters for its units. */
 record ImpairmentParameter(String name, String value) {
+    /** The per-direction parameters in canonical order. */
+    static final List<String> PARAMETER_NAMES = List.of(
+            "loss",
+            "burst",
+            "gilbert",
+            "drops",
+            "blackout",
+            "delay",
+            "jitter",
+            "reorder",
+            "distance",
+            "hold",
+            "duplicate",
+            "corrupt",
+            "rate",
+            "queue");
+
+    /** The suffix of every parse error. */
+    static final String KNOWN_PARAMETERS_HINT = "; the parameters are " + String.join(", ", PARAMETER_NAMES)
+            + " (prefix up. or down. for one direction)" + ", pairs, seed, or none alone";
+
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(-?\\d{1,15}(?:\\.\\d{1,30})?)([a-z%]*)");
 
     private static final Map<String, Long> TIME_UNITS =
@@ -20,12 +42,12 @@ record ImpairmentParameter(String name, String value) {
 
     /** Returns a one-line error that names this parameter, the problem and the known parameters. */
     TransportException invalid(final String problem) {
-        return TransportException.badRequest(this + " " + problem + ImpairmentFormatter.KNOWN_PARAMETERS_HINT);
+        return TransportException.badRequest(this + " " + problem + KNOWN_PARAMETERS_HINT);
     }
 
     /** Returns a one-line error with a cause. */
     TransportException invalid(final String problem, final Throwable cause) {
-        return TransportException.badRequest(this + " " + problem + ImpairmentFormatter.KNOWN_PARAMETERS_HINT, cause);
+        return TransportException.badRequest(this + " " + problem + KNOWN_PARAMETERS_HINT, cause);
     }
 
     @Override

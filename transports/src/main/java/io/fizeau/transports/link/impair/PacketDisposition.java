@@ -1,6 +1,6 @@
 package io.fizeau.transports.link.impair;
 
-/** The result of offering a packet. */
+/** The result of offering a packet to an {@link ImpairedPath}. */
 public enum PacketDisposition {
     /** Queued until it is due. */
     HELD,

@@ -2,7 +2,7 @@ package io.fizeau.transports.link.impair;
 
 import org.agrona.DirectBuffer;
 
-/** Receives the packets that are due. */
+/** The receiver of the packets that leave an {@link ImpairedPath}. */
 @FunctionalInterface
 public interface PacketSink {
     /**

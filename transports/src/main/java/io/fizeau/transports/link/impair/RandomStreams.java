@@ -2,7 +2,7 @@ package io.fizeau.transports.link.impair;
 
 import io.fizeau.core.random.SplitMix64;
 
-/** The counter-based random numbers of a direction, with one independent stream per purpose. */
+/** The counter-based random numbers of one direction of an impaired link, with one independent stream per purpose. */
 final class RandomStreams {
     static final int LOSS = 1;
     static final int JITTER = 2;

@@ -81,7 +81,7 @@ final class TlsChannel implements ConnectionChannel {
         } catch (final PeerRejectedException e) {
             throw e;
         } catch (final SSLException | RuntimeException e) {
-            throw toRejection(e);
+            throw TlsErrors.toRejection(e);
         } catch (final IOException e) {
             if (hasReceived == engine.getUseClientMode()) {
                 throw e; // a client that closed without sending anything, or a server that did respond
@@ -164,7 +164,7 @@ final class TlsChannel implements ConnectionChannel {
         try {
             return unwrap(target);
         } catch (final SSLException | RuntimeException e) {
-            throw toRejection(e);
+            throw TlsErrors.toRejection(e);
         }
     }
 
@@ -295,13 +295,5 @@ final class TlsChannel implements ConnectionChannel {
             pendingPlaintext.close();
             output.close();
         }
-    }
-
-    /**
-     * Converts an engine exception, including an unchecked one caused by peer input, so that it fails only this
-     * connection.
-     */
-    static PeerRejectedException toRejection(final Exception e) {
-        return new PeerRejectedException(TlsErrors.reason(e), e);
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.transports.tls.engine;
 
+import io.fizeau.transports.socket.PeerRejectedException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -48,6 +49,14 @@ public final class TlsErrors {
             return "it does not trust the local certificate (" + message + ")";
         }
         return "TLS protocol error (" + message + ")";
+    }
+
+    /**
+     * Converts an engine exception, including an unchecked one caused by peer input, so that it fails only its
+     * connection.
+     */
+    static PeerRejectedException toRejection(final Exception e) {
+        return new PeerRejectedException(reason(e), e);
     }
 
     private static boolean containsAny(final String text, final String... fragments) {

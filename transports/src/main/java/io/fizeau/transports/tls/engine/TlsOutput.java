@@ -152,7 +152,7 @@ final class TlsOutput {
         try {
             return engine.wrap(source, networkOut);
         } catch (final SSLException | RuntimeException e) {
-            throw TlsChannel.toRejection(e);
+            throw TlsErrors.toRejection(e);
         }
     }
 

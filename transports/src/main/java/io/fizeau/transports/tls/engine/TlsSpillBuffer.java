@@ -5,7 +5,7 @@ import io.fizeau.core.memory.MemoryBudget;
 import java.nio.ByteBuffer;
 
 /**
- * A lazily allocated buffer for leftover bytes, charged to the process's memory budget. Not thread-safe, except for
+ * A lazily allocated buffer for leftover bytes of a TLS connection, charged to the process's memory budget. Not thread-safe, except for
  * {@link #close()}.
  */
 final class TlsSpillBuffer {

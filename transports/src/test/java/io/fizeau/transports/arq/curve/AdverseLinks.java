@@ -45,7 +45,7 @@ final class AdverseLinks {
 
     /** Returns spurious retransmissions as a percentage of segments when only the reverse path loses datagrams. */
     static String lostAcknowledgements() {
-        final StringBuilder text = new StringBuilder("lost acknowledgements");
+        final StringBuilder text = new StringBuilder("ACK loss");
         PROTOCOLS.forEach(each -> text.append(',').append(each.name()));
         for (final int percent : new int[] {1, 10, 20, 50}) {
             text.append(String.format(Locale.ROOT, "\n%d %%", percent));
@@ -66,7 +66,7 @@ final class AdverseLinks {
      * product.
      */
     static String shortQueue() {
-        final StringBuilder text = new StringBuilder("mechanism,link used for new data,datagrams lost in the queue\n");
+        final StringBuilder text = new StringBuilder("protocol,goodput / link rate,queue drop rate\n");
         for (final NamedProtocol each : PROTOCOLS) {
             final SimulatedNetwork network =
                     new SimulatedNetwork(Impairment.parse("rate=10mbit:queue=16k:delay=10ms"), 0);

@@ -58,7 +58,7 @@ final class CurveChart {
             grid(LEFT, y(value), LEFT + WIDTH, y(value));
             text(LEFT - 8, y(value) + 4, "end", trim(value));
         }
-        text(LEFT + WIDTH / 2.0, TOP + HEIGHT + 40, "middle", "loss of datagrams, %");
+        text(LEFT + WIDTH / 2.0, TOP + HEIGHT + 40, "middle", "datagram loss rate (%)");
         add(
                 "<text x=\"18\" y=\"%d\" text-anchor=\"middle\" transform=\"rotate(-90 18 %d)\">%s</text>",
                 TOP + HEIGHT / 2, TOP + HEIGHT / 2, curve.yLabel());

@@ -39,8 +39,8 @@ final class CurvesTest {
     void shouldMeasureStopAndWait() {
         final Curve curve = check(EfficiencyCurves.stopAndWait());
         for (final double p : EfficiencyCurves.LOSSES) {
-            assertNear(curve, "with doubled time-outs", EfficiencyCurves.MEASURED, p, .02);
-            assertNear(curve, "with acks lost and doubled time-outs", "measured with acks lost", p, .04);
+            assertNear(curve, "with backoff", EfficiencyCurves.MEASURED, p, .02);
+            assertNear(curve, "with ACK loss and backoff", "measured with ACK loss", p, .04);
         }
     }
 
@@ -48,7 +48,7 @@ final class CurvesTest {
     void shouldMeasureGoBackN() {
         final Curve curve = check(EfficiencyCurves.goBackN());
         for (final double p : new double[] {.001, .002, .005, .01, .02, .05, .1}) {
-            assertNear(curve, "m = 2+2a and doubled time-outs", EfficiencyCurves.MEASURED, p, .02);
+            assertNear(curve, "m = 2+2a with backoff", EfficiencyCurves.MEASURED, p, .02);
         }
     }
 
@@ -65,7 +65,7 @@ final class CurvesTest {
         final Curve curve = check(EfficiencyCurves.selective());
         for (final double p : EfficiencyCurves.LOSSES) {
             assertNear(curve, "1-p", "measured W = 128", p, .02);
-            assertNear(curve, "ideal machine W = 32", "measured W = 32", p, .15);
+            assertNear(curve, "ideal protocol W = 32", "measured W = 32", p, .15);
             assertEquals(
                     IdealSelectiveRepeat.efficiency(64, 32, p, 10 * TextbookLink.SEGMENTS),
                     curve.at("measured W = 64", p),
@@ -98,8 +98,8 @@ final class CurvesTest {
     void shouldMeasureForwardErrorCorrection() {
         final Curve curve = check(EfficiencyCurves.fec());
         for (final double p : EfficiencyCurves.LOSSES) {
-            assertNear(curve, "formula m = 1", "measured m = 1", p, .03);
-            assertNear(curve, "formula m = 2", "measured m = 2", p, .03);
+            assertNear(curve, "model m = 1", "measured m = 1", p, .03);
+            assertNear(curve, "model m = 2", "measured m = 2", p, .03);
         }
     }
 
@@ -107,10 +107,10 @@ final class CurvesTest {
     void shouldMeasureResidualLossAfterFec() {
         final Curve curve = check(RecoveryCurves.residual());
         for (final double p : new double[] {.02, .05, .1, .2}) {
-            assertNear(curve, "m = 1", "measured m = 1", p, .1);
+            assertNear(curve, "model m = 1", "measured m = 1", p, .1);
         }
-        assertNear(curve, "m = 2", "measured m = 2", .1, .1);
-        assertNear(curve, "m = 2", "measured m = 2", .2, .1);
+        assertNear(curve, "model m = 2", "measured m = 2", .1, .1);
+        assertNear(curve, "model m = 2", "measured m = 2", .2, .1);
     }
 
     @Test
@@ -119,15 +119,15 @@ final class CurvesTest {
         for (final double p : EfficiencyCurves.LOSSES) {
             // A fraction p of the retransmissions is lost too. Selective repeat then needs another RTT and three send
             // intervals; NAK needs a timeout with exponential backoff.
-            final double selectiveMs = curve.at("SACK: 1.5 RTT + 3 gaps", p) + p / (1 - p) * 21.5;
+            final double selectiveMs = curve.at("SACK: 1.5 RTT + 3g", p) + p / (1 - p) * 21.5;
             assertEquals(selectiveMs, curve.at("measured selective", p), .02 * selectiveMs, "selective at " + p);
-            final double nakMs = curve.at("NAK: 1.5 RTT + gap", p) + p / (1 - 2 * p) * 21;
+            final double nakMs = curve.at("NAK: 1.5 RTT + g", p) + p / (1 - 2 * p) * 21;
             assertEquals(nakMs, curve.at("measured nak", p), .03 * nakMs, "nak at " + p);
         }
         for (final double p : new double[] {.001, .002, .005, .01}) {
             assertNear(curve, "RTO + RTT/2", "measured go-back-n", p, .07);
         }
-        assertBelow(curve, "SACK: 1.5 RTT + 3 gaps", "measured fec m = 2", .05, .5);
+        assertBelow(curve, "SACK: 1.5 RTT + 3g", "measured fec m = 2", .05, .5);
     }
 
     @Test

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 final class EfficiencyCurves {
     static final double[] LOSSES = {.001, .002, .005, .01, .02, .05, .1, .2};
     static final String MEASURED = "measured";
-    private static final String OBSERVED_LOSS = "loss met";
-    private static final String EFFICIENCY = "share of the link used";
+    private static final String OBSERVED_LOSS = "observed loss";
+    private static final String EFFICIENCY = "efficiency (link utilization)";
     /** The timer's granularity in frames. */
     private static final double GRANULARITY = .1;
     /** RTO limits wide enough to have no effect. */
@@ -52,11 +52,11 @@ final class EfficiencyCurves {
                 4,
                 new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
                 new CurveColumn("(1-p)/(1+2a)", CurveColumnKind.MODEL),
-                new CurveColumn("with doubled time-outs", CurveColumnKind.MODEL),
+                new CurveColumn("with backoff", CurveColumnKind.MODEL),
                 new CurveColumn(MEASURED, CurveColumnKind.MEASURED),
-                new CurveColumn("(1-P)/(1+2a) with acks lost", CurveColumnKind.MODEL),
-                new CurveColumn("with acks lost and doubled time-outs", CurveColumnKind.MODEL),
-                new CurveColumn("measured with acks lost", CurveColumnKind.MEASURED));
+                new CurveColumn("(1-P)/(1+2a) with ACK loss", CurveColumnKind.MODEL),
+                new CurveColumn("with ACK loss and backoff", CurveColumnKind.MODEL),
+                new CurveColumn("measured with ACK loss", CurveColumnKind.MEASURED));
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult one = TextbookLink.run(new StopAndWait(TIMEOUTS), 1, 1, p, 0);
             final TextbookLink.EfficiencyResult both = TextbookLink.run(new StopAndWait(TIMEOUTS), 1, 1, p, p);
@@ -91,7 +91,7 @@ final class EfficiencyCurves {
                 new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
                 new CurveColumn("m = 1+2a", CurveColumnKind.MODEL),
                 new CurveColumn("m = 2+2a", CurveColumnKind.MODEL),
-                new CurveColumn("m = 2+2a and doubled time-outs", CurveColumnKind.MODEL),
+                new CurveColumn("m = 2+2a with backoff", CurveColumnKind.MODEL),
                 new CurveColumn(MEASURED, CurveColumnKind.MEASURED));
         final double textbook = ArqEfficiency.textbookRetransmissions(10);
         final double timer = ArqEfficiency.timerRetransmissions(10);
@@ -112,13 +112,13 @@ final class EfficiencyCurves {
     static Curve selective() {
         final Curve curve = Curve.of(
                 "selective",
-                "Selective repeat, a = 15.5: 32 frames in a round trip",
+                "Selective repeat, a = 15.5: 32 segments per RTT",
                 EFFICIENCY,
                 1,
                 4,
                 new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
                 new CurveColumn("1-p", CurveColumnKind.MODEL),
-                new CurveColumn("ideal machine W = 32", CurveColumnKind.IDEAL),
+                new CurveColumn("ideal protocol W = 32", CurveColumnKind.IDEAL),
                 new CurveColumn("measured W = 32", CurveColumnKind.MEASURED),
                 new CurveColumn("measured W = 64", CurveColumnKind.MEASURED),
                 new CurveColumn("measured W = 128", CurveColumnKind.MEASURED));
@@ -142,7 +142,7 @@ final class EfficiencyCurves {
     static Curve nak() {
         final Curve curve = Curve.of(
                 "nak",
-                "Negative acknowledgement, a = 15.5: 32 frames in a round trip",
+                "Negative acknowledgement, a = 15.5: 32 segments per RTT",
                 EFFICIENCY,
                 1,
                 4,
@@ -175,9 +175,9 @@ final class EfficiencyCurves {
                 1,
                 4,
                 new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
-                new CurveColumn("formula m = 1", CurveColumnKind.MODEL),
+                new CurveColumn("model m = 1", CurveColumnKind.MODEL),
                 new CurveColumn("measured m = 1", CurveColumnKind.MEASURED),
-                new CurveColumn("formula m = 2", CurveColumnKind.MODEL),
+                new CurveColumn("model m = 2", CurveColumnKind.MODEL),
                 new CurveColumn("measured m = 2", CurveColumnKind.MEASURED));
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult one = fec(1, p);

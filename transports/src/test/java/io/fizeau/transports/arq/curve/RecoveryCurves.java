@@ -84,13 +84,13 @@ final class RecoveryCurves {
     static Curve latency() {
         final Curve curve = Curve.of(
                 "recovery",
-                "A lost piece: from its first sending to its arrival (RTT 20 ms, gap 0.5 ms)",
-                "mean, ms",
+                "Loss recovery latency (RTT 20 ms, send interval g = 0.5 ms)",
+                "mean recovery latency (ms)",
                 50,
                 2,
-                new CurveColumn("SACK: 1.5 RTT + 3 gaps", CurveColumnKind.MODEL),
+                new CurveColumn("SACK: 1.5 RTT + 3g", CurveColumnKind.MODEL),
                 new CurveColumn("measured selective", CurveColumnKind.MEASURED),
-                new CurveColumn("NAK: 1.5 RTT + gap", CurveColumnKind.MODEL),
+                new CurveColumn("NAK: 1.5 RTT + g", CurveColumnKind.MODEL),
                 new CurveColumn("measured nak", CurveColumnKind.MEASURED),
                 new CurveColumn("RTO + RTT/2", CurveColumnKind.MODEL),
                 new CurveColumn("measured go-back-n", CurveColumnKind.MEASURED),
@@ -116,14 +116,14 @@ final class RecoveryCurves {
     static Curve residual() {
         final Curve curve = Curve.of(
                         "fec-residual",
-                        "What redundancy leaves lost, k = 8",
-                        "share of pieces that had to be asked for",
+                        "Residual loss after FEC, k = 8",
+                        "fraction of segments that needed a NAK",
                         1,
                         6,
-                        new CurveColumn("p: without a code", CurveColumnKind.MODEL),
-                        new CurveColumn("m = 1", CurveColumnKind.MODEL),
+                        new CurveColumn("p: without FEC", CurveColumnKind.MODEL),
+                        new CurveColumn("model m = 1", CurveColumnKind.MODEL),
                         new CurveColumn("measured m = 1", CurveColumnKind.MEASURED),
-                        new CurveColumn("m = 2", CurveColumnKind.MODEL),
+                        new CurveColumn("model m = 2", CurveColumnKind.MODEL),
                         new CurveColumn("measured m = 2", CurveColumnKind.MEASURED))
                 .logarithmic(4);
         for (final double p : EfficiencyCurves.LOSSES) {

@@ -54,13 +54,13 @@ final class ReliabilityDoc {
     }
 
     private static String markdown(final String csv) {
-        final StringBuilder checkTable = new StringBuilder();
+        final StringBuilder table = new StringBuilder();
         csv.lines().forEach(line -> {
-            checkTable.append("| ").append(line.replace(",", " | ")).append(" |\n");
-            if (checkTable.indexOf("\n") == checkTable.length() - 1) {
-                checkTable.append("|---".repeat(line.split(",").length)).append("|\n");
+            table.append("| ").append(line.replace(",", " | ")).append(" |\n");
+            if (table.indexOf("\n") == table.length() - 1) {
+                table.append("|---".repeat(line.split(",").length)).append("|\n");
             }
         });
-        return checkTable.toString();
+        return table.toString();
     }
 }

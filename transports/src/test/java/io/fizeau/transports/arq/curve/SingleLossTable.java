@@ -22,52 +22,46 @@ final class SingleLossTable {
         final double gap = RecoveryCurves.SEND_INTERVAL_NS;
         final double timer = RecoveryLatency.retransmissionTimeoutNs(rtt, 0, RecoveryCurves.GRANULARITY_NS, 0);
         final double probe = RecoveryLatency.probeTimeoutNs(rtt, 0, RecoveryCurves.GRANULARITY_NS, 250_000);
-        final StringBuilder text = new StringBuilder("mechanism,which,formula,formula ms,measured ms\n");
+        final StringBuilder text = new StringBuilder("protocol,loss position,model,model ms,measured ms\n");
         add(
                 text,
                 "go-back-n",
-                "one of a flow",
+                "mid-flow",
                 "RTO + RTT/2",
                 RecoveryLatency.tailNs(rtt, timer),
                 midFlowLossNs(goBackN(), 0));
         add(
                 text,
                 "selective",
-                "one of a flow",
-                "1.5 RTT + 3 gaps",
+                "mid-flow",
+                "1.5 RTT + 3g",
                 RecoveryLatency.packetThresholdNs(rtt, gap),
                 midFlowLossNs(RecoveryCurves.selective(), 0));
-        add(text, "nak", "one of a flow", "1.5 RTT + gap", RecoveryLatency.nakNs(rtt, gap, 0), midFlowLossNs(nak(), 0));
+        add(text, "nak", "mid-flow", "1.5 RTT + g", RecoveryLatency.nakNs(rtt, gap, 0), midFlowLossNs(nak(), 0));
         add(
                 text,
                 "fec k=8 m=2",
-                "one of a flow",
-                "at most RTT/2 + n gaps",
+                "mid-flow",
+                "at most RTT/2 + ng",
                 RecoveryLatency.fecNs(rtt, gap, BLOCK + 2),
                 midFlowLossNs(RecoveryCurves.fec(2), 2));
         add(
                 text,
                 "stop-and-wait",
-                "the last",
+                "tail",
                 "RTO + RTT/2",
                 RecoveryLatency.tailNs(rtt, timer),
                 tailLossNs(stopAndWait(), 0));
-        add(text, "go-back-n", "the last", "RTO + RTT/2", RecoveryLatency.tailNs(rtt, timer), tailLossNs(goBackN(), 0));
+        add(text, "go-back-n", "tail", "RTO + RTT/2", RecoveryLatency.tailNs(rtt, timer), tailLossNs(goBackN(), 0));
         add(
                 text,
                 "selective",
-                "the last",
+                "tail",
                 "PTO + RTT/2",
                 RecoveryLatency.tailNs(rtt, probe),
                 tailLossNs(RecoveryCurves.selective(), 0));
-        add(text, "nak", "the last", "9/8 RTT + 1.5 RTT", rtt * (9 / 8.0 + 1.5), tailLossNs(nak(), 0));
-        add(
-                text,
-                "fec k=8 m=2",
-                "the last",
-                "block delay + RTT/2",
-                10e6 + rtt / 2,
-                tailLossNs(RecoveryCurves.fec(2), 2));
+        add(text, "nak", "tail", "9/8 RTT + 1.5 RTT", rtt * (9 / 8.0 + 1.5), tailLossNs(nak(), 0));
+        add(text, "fec k=8 m=2", "tail", "block delay + RTT/2", 10e6 + rtt / 2, tailLossNs(RecoveryCurves.fec(2), 2));
         return text.toString();
     }
 
@@ -116,11 +110,11 @@ final class SingleLossTable {
     private static long run(
             final ReliabilityProtocolFactory kind, final int repairs, final int messages, final long gapNs) {
         final SimulatedNetwork network = RecoveryCurves.network(0);
-        final SimulatedFlow midFlowLossNs = RecoveryCurves.flow(network, kind);
+        final SimulatedFlow flow = RecoveryCurves.flow(network, kind);
         final int index = LOST + LOST / BLOCK * repairs;
-        midFlowLossNs.filter(sent -> sent != index);
-        midFlowLossNs.send(messages, gapNs);
-        network.runUntil(() -> midFlowLossNs.delivered() == messages);
-        return midFlowLossNs.log().latencyNs(LOST);
+        flow.filter(sent -> sent != index);
+        flow.send(messages, gapNs);
+        network.runUntil(() -> flow.delivered() == messages);
+        return flow.log().latencyNs(LOST);
     }
 }

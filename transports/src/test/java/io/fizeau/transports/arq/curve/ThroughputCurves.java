@@ -24,8 +24,8 @@ final class ThroughputCurves {
     static Curve curve() {
         final Curve curve = Curve.of(
                         "congestion",
-                        "Congestion control on 100 Mbit/s and 20 ms",
-                        "Mbit/s",
+                        "Congestion control (100 Mbit/s, RTT 20 ms)",
+                        "goodput (Mbit/s)",
                         100,
                         2,
                         new CurveColumn("Mathis", CurveColumnKind.MODEL),

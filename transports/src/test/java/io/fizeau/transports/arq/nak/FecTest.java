@@ -369,7 +369,7 @@ class FecTest {
         pair.runUntilDrained();
 
         assertThat(lengths.stream().mapToInt(Integer::intValue).max()).hasValue(EndpointPair.MAX_DATAGRAM_BYTES);
-        assertThat(NakProtocol.OVERHEAD_BYTES)
+        assertThat(NakCodec.OVERHEAD_BYTES)
                 .isLessThan(ForwardErrorCorrection.withDefaults().overheadBytes());
     }
 

@@ -77,7 +77,7 @@ class DatagramNodeIT {
             final UnsafeBuffer message = new UnsafeBuffer(new byte[limit + 1]);
             assertThat(pair.connection().send(message, 0, limit + 1)).isEqualTo(SendStatus.TOO_LONG);
             assertThat(pair.connection().send(message, 0, limit)).isEqualTo(SendStatus.ACCEPTED);
-            pair.pumpUntil("the longest message", () -> pair.serverReceived().size() == 1);
+            pair.pumpUntil("the max-length message", () -> pair.serverReceived().size() == 1);
         }
     }
 

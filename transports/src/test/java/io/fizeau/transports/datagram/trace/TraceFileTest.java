@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TraceFileTest {
     private static final TraceHeader HEADER =
-            new TraceHeader(0xfedcba9876543210L, TraceRole.SERVER, 4711, "arq-nak", "far end", "boot-1");
+            new TraceHeader(0xfedcba9876543210L, TraceRole.SERVER, 4711, "arq-nak", "remote host", "boot-1");
 
     @TempDir
     private Path directory;
@@ -40,7 +40,7 @@ class TraceFileTest {
         final Path file = TraceFile.write(directory.resolve("made/for/it"), recorder.trace());
         final Trace read = TraceFile.read(file);
 
-        assertThat(file).hasFileName("4711-far_end-fedcba9876543210-server.trace");
+        assertThat(file).hasFileName("4711-remote_host-fedcba9876543210-server.trace");
         assertThat(read.header()).isEqualTo(HEADER);
         assertThat(read.size()).isEqualTo(DatagramTraceEvent.values().length);
         assertThat(read.droppedCount()).isZero();

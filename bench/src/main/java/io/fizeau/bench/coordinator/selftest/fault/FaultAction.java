@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.selftest.fault;
 
-/** The way in which the sending thread is delayed. */
+/** The way in which an injected fault delays the sending thread. */
 public enum FaultAction {
     /** No delay. */
     NONE,

@@ -3,7 +3,7 @@ package io.fizeau.bench.fork.load.many;
 import io.fizeau.bench.protocol.MessageCheck;
 
 /**
- * The current phase, and whether connections keep sending. Written by the benchmark thread, read by the delivering
+ * The current phase of an echo load, and whether connections keep sending. Written by the benchmark thread, read by the delivering
  * threads.
  */
 final class EchoPhaseState {

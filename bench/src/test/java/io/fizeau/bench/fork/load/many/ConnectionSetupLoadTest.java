@@ -26,7 +26,7 @@ class ConnectionSetupLoadTest {
     private static final int CONNECTIONS = 100;
 
     @ParameterizedTest
-    @CsvSource({"CALLER, 1", "CALLER, 8", "OWN, 1", "OWN, 8"})
+    @CsvSource({"CALLER, 1", "CALLER, 8", "INTERNAL, 1", "INTERNAL, 8"})
     void shouldTimeConnectAndFirstResponse(ThreadingMode threadingMode, int inFlight) {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE);
                 ConnectionSetupLoad load = new ConnectionSetupLoad(rig.clientContext(threadingMode), inFlight)) {

@@ -6,12 +6,12 @@ import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The round-trip baseline over a socket channel. Both sides write, then busy-poll. */
-final class TcpNioRoundTripBaseline {
-    private TcpNioRoundTripBaseline() {}
+/** The server of the round-trip baseline over a socket channel. It busy-polls. Stateless. */
+final class TcpNioEchoServer {
+    private TcpNioEchoServer() {}
 
-    /** Opens the server side. */
-    static BaselineServerLoop server(final BaselineSettings settings) throws IOException {
+    /** Opens the listening socket. */
+    static BaselineServerLoop listen(final BaselineSettings settings) throws IOException {
         return BaselineTcpChannels.listen((channel, context) -> echo(settings.messageBytes(), channel, context));
     }
 

@@ -3,13 +3,13 @@ package io.fizeau.bench.suite.baseline;
 import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.collections.MutableLong;
 
-/** The round-trip baseline over two Aeron streams. Both sides offer, then busy-poll. */
-final class AeronRoundTripBaseline {
+/** The server of the round-trip baseline over two Aeron streams. It busy-polls. Stateless. */
+final class AeronEchoServer {
     private static final int POLL_LIMIT = 16;
 
-    private AeronRoundTripBaseline() {}
+    private AeronEchoServer() {}
 
-    /** Runs the server side until stopped. */
+    /** Echoes messages until stopped. */
     static void echo(final int messageBytes, final AeronBaselineStreams streams, final BaselineServerContext context) {
         final BaselineFrames frames = new BaselineFrames(messageBytes);
         final MutableLong nextSequence = new MutableLong();

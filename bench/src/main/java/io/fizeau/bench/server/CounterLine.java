@@ -1,0 +1,27 @@
+package io.fizeau.bench.server;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Encodes counters as space-separated {@code name=value} pairs for the control protocol. Stateless. */
+final class CounterLine {
+    private CounterLine() {}
+
+    static String of(final Map<String, Long> counters) {
+        return counters.entrySet().stream()
+                .map(entry -> entry.getKey() + '=' + entry.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    static Map<String, Long> parse(final String line) {
+        final Map<String, Long> counters = new LinkedHashMap<>();
+        for (final String pair : line.strip().split(" ", -1)) {
+            final int equals = pair.indexOf('=');
+            if (equals > 0) {
+                counters.put(pair.substring(0, equals), Long.parseLong(pair.substring(equals + 1)));
+            }
+        }
+        return counters;
+    }
+}
